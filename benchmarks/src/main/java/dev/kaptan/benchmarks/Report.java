@@ -38,23 +38,11 @@ public final class Report {
      */
     public <T> Report compare(
             String what, List<T> own, List<T> others, ToDoubleFunction<T> figure, int decimals) {
-        return compare(
-                what,
-                own.stream().mapToDouble(figure).toArray(),
-                others.stream().mapToDouble(figure).toArray(),
-                decimals);
-    }
-
-    Report compare(String what, double[] own, double[] other, int decimals) {
-        double[] ratios = new double[own.length];
-        for (int i = 0; i < ratios.length; i++) {
-            ratios[i] = own[i] / other[i];
-        }
         return row(
                 what,
-                Sample.of(own).summary(decimals),
-                Sample.of(other).summary(decimals),
-                Sample.of(ratios).summary(2));
+                Sample.of(own, figure).summary(decimals),
+                Sample.of(others, figure).summary(decimals),
+                Sample.ofRatios(own, others, figure).summary(2));
     }
 
     /** Lets another table follow. */

@@ -1,7 +1,9 @@
 package dev.kaptan.benchmarks;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 
 /** Measured values, of which quantiles are asked. */
 public final class Sample {
@@ -18,6 +20,20 @@ public final class Sample {
             throw new IllegalArgumentException("nothing was measured");
         }
         return new Sample(values);
+    }
+
+    /** One figure of each round. */
+    public static <T> Sample of(List<T> rounds, ToDoubleFunction<T> figure) {
+        return of(rounds.stream().mapToDouble(figure).toArray());
+    }
+
+    /** How many times the figure of the other round the own one is, for rounds run in turn. */
+    public static <T> Sample ofRatios(List<T> own, List<T> others, ToDoubleFunction<T> figure) {
+        var ratios = new double[own.size()];
+        Arrays.setAll(
+                ratios,
+                i -> figure.applyAsDouble(own.get(i)) / figure.applyAsDouble(others.get(i)));
+        return of(ratios);
     }
 
     public double median() {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
+
 class ReportTest {
 
     @Test
@@ -15,9 +17,10 @@ class ReportTest {
 
     @Test
     void comparesWhatWasMeasuredInTurn() {
-        double[] own = {2, 4, 9};
-        double[] other = {1, 2, 3};
-        var report = Report.of("what", "own", "other", "times").compare("gets", own, other, 0);
+        var own = List.of(2, 4, 9);
+        var other = List.of(1, 2, 3);
+        var report =
+                Report.of("what", "own", "other", "times").compare("gets", own, other, n -> n, 0);
         assertThat(report.markdown())
                 .endsWith("| gets | 4 [2..9] | 2 [1..3] | 2.00 [2.00..3.00] |\n");
     }

@@ -3,13 +3,13 @@ package dev.kaptan.benchmarks.etcd;
 import dev.kaptan.benchmarks.Arguments;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.Report;
+import dev.kaptan.benchmarks.process.Folders;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,7 +48,7 @@ public final class EtcdStores implements Benchmark {
             return new Course(arguments).run(contestants);
         } finally {
             contestants.forEach(Contestant::close);
-            delete(directory);
+            Folders.delete(directory);
         }
     }
 
@@ -89,14 +89,6 @@ public final class EtcdStores implements Benchmark {
         return chosen.isEmpty()
                 ? Files.createTempDirectory(FOLDER)
                 : Files.createTempDirectory(Files.createDirectories(Path.of(chosen)), FOLDER);
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (var files = Files.walk(directory)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 
     private static Contestant running(String endpoints, Arguments arguments) throws IOException {

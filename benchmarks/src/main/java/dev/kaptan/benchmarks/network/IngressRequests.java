@@ -4,13 +4,13 @@ import dev.kaptan.benchmarks.Arguments;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.Load;
 import dev.kaptan.benchmarks.Report;
+import dev.kaptan.benchmarks.process.Folders;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -72,7 +72,7 @@ public final class IngressRequests implements Benchmark {
                 others.add(other);
             }
         } finally {
-            remove(directory);
+            Folders.delete(directory);
         }
         return report(own, others);
     }
@@ -86,14 +86,6 @@ public final class IngressRequests implements Benchmark {
 
     private static Path sub(Path directory, String name) throws IOException {
         return Files.createDirectory(directory.resolve(name));
-    }
-
-    private static void remove(Path directory) throws IOException {
-        try (var all = Files.walk(directory)) {
-            for (var each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(each);
-            }
-        }
     }
 
     private static Report report(List<Round> own, List<Round> others) {
