@@ -12,7 +12,6 @@ import dev.kaptan.benchmarks.kubernetes.PodsBesideDocker;
 import dev.kaptan.benchmarks.kubernetes.PolicyCost;
 import dev.kaptan.benchmarks.kubernetes.ScheduleDeployment;
 import dev.kaptan.benchmarks.kubernetes.SecretsBesideConfigMaps;
-import dev.kaptan.benchmarks.kubernetes.TwoServers;
 import dev.kaptan.benchmarks.network.IngressRequests;
 import dev.kaptan.benchmarks.network.ServiceNames;
 import dev.kaptan.benchmarks.network.ServiceTable;
@@ -20,6 +19,7 @@ import dev.kaptan.benchmarks.network.ServiceTraffic;
 import dev.kaptan.benchmarks.process.IdleProcess;
 import dev.kaptan.benchmarks.process.Startup;
 import dev.kaptan.benchmarks.scheduler.SchedulerLoop;
+import dev.kaptan.benchmarks.servers.TwoServers;
 import dev.kaptan.benchmarks.testing.TestClasses;
 
 import org.jspecify.annotations.Nullable;

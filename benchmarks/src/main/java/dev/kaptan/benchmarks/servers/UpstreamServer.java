@@ -1,0 +1,104 @@
+package dev.kaptan.benchmarks.servers;
+
+import dev.kaptan.benchmarks.process.Folders;
+import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * kube-apiserver on one member of etcd, with their defaults. It talks to etcd without TLS and has
+ * no controllers, scheduler or node beside it.
+ */
+final class UpstreamServer implements Server {
+
+    private static final int STOP_SECONDS = 10;
+
+    private final Path apiServer;
+    private final Path etcd;
+    private final Path certificates;
+    private final Path folder;
+    private final int port;
+    private final List<Process> running = new ArrayList<>();
+
+    /**
+     * @param certificates the data directory of a Kaptan, so that both have the same kind of keys
+     * @param port of the API; etcd has the next two
+     */
+    UpstreamServer(Path apiServer, Path etcd, Path certificates, Path folder, int port) {
+        this.apiServer = apiServer;
+        this.etcd = etcd;
+        this.certificates = certificates;
+        this.folder = folder;
+        this.port = port;
+    }
+
+    @Override
+    public Endpoint start() throws IOException, InterruptedException {
+        Files.createDirectories(folder);
+        String store = "http://127.0.0.1:" + (port + 1);
+        String peer = "http://127.0.0.1:" + (port + 2);
+        begin(
+                etcd,
+                "--data-dir=" + folder.resolve("etcd"),
+                "--listen-client-urls=" + store,
+                "--advertise-client-urls=" + store,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=default=" + peer);
+        Path pki = certificates.resolve("pki");
+        begin(
+                apiServer,
+                "--etcd-servers=" + store,
+                "--bind-address=127.0.0.1",
+                "--advertise-address=127.0.0.1",
+                "--endpoint-reconciler-type=none",
+                "--secure-port=" + port,
+                "--tls-cert-file=" + pki.resolve("apiserver.crt"),
+                "--tls-private-key-file=" + pki.resolve("apiserver.key"),
+                "--client-ca-file=" + pki.resolve("ca.crt"),
+                "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
+                "--service-account-key-file=" + pki.resolve("sa.pub"),
+                "--service-account-signing-key-file=" + pki.resolve("sa.key"),
+                "--service-cluster-ip-range=10.96.0.0/16",
+                "--authorization-mode=Node,RBAC");
+        var endpoint = Endpoint.of(port, certificates.resolve("kubeconfig"));
+        endpoint.await("/readyz");
+        endpoint.await("/api/v1/namespaces/default");
+        return endpoint;
+    }
+
+    private void begin(Path program, String... options) throws IOException {
+        var words = new ArrayList<>(List.of(program.toString()));
+        words.addAll(List.of(options));
+        var log = folder.resolve(program.getFileName() + ".log").toFile();
+        running.add(
+                new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log).start());
+    }
+
+    @Override
+    public void stop() throws InterruptedException {
+        while (!running.isEmpty()) {
+            Process last = running.removeLast();
+            last.destroy();
+            if (!last.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+                last.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    @Override
+    public void reset() throws IOException, InterruptedException {
+        stop();
+        Folders.delete(folder);
+    }
+
+    @Override
+    public List<ProcessUsage> processes() {
+        return running.stream().map(process -> new ProcessUsage(process.pid())).toList();
+    }
+}
