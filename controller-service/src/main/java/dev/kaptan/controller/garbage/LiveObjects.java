@@ -12,13 +12,21 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 
 /** Objects as the server has them now, and the writes that garbage collection makes to them. */
 final class LiveObjects {
+    /** As upstream's cache of absent owners. */
+    private static final int REMEMBERED = 500;
+
     private final DynamicClient client;
     private final ResourceMap resources;
+
+    /** A uid never comes back, so one request serves all dependents of a deleted owner. */
+    private final SequencedSet<ObjectId> absent = new LinkedHashSet<>();
 
     LiveObjects(DynamicClient client, ResourceMap resources) {
         this.client = client;
@@ -45,10 +53,25 @@ final class LiveObjects {
             // What belongs to the cluster cannot have an owner in a namespace.
             return null;
         }
+        if (isKnownAbsent(id)) {
+            return null;
+        }
         var found = client.get(path(resource, id));
-        return found == null || !found.getMetadata().getUid().equals(id.uid())
-                ? null
-                : found.getMetadata();
+        if (found != null && found.getMetadata().getUid().equals(id.uid())) {
+            return found.getMetadata();
+        }
+        rememberAbsent(id);
+        return null;
+    }
+
+    private synchronized boolean isKnownAbsent(ObjectId id) {
+        return absent.contains(id);
+    }
+
+    private synchronized void rememberAbsent(ObjectId id) {
+        if (absent.add(id) && absent.size() > REMEMBERED) {
+            absent.removeFirst();
+        }
     }
 
     private ApiResource resource(ObjectId id) {

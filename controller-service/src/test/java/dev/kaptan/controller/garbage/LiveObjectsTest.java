@@ -26,4 +26,27 @@ class LiveObjectsTest {
             }
         }
     }
+
+    @Test
+    void asksOnceForAnOwnerThatIsGoneAndStillFindsItsNamesakes() throws Exception {
+        var resources = new ResourceMap();
+        resources.put(new ApiResource("v1", "configmaps", "ConfigMap", true, Set.of("get")));
+        try (var cluster = new SimulatedCluster(Instant.parse("2026-01-01T12:00:00Z"))) {
+            var objects = new LiveObjects(new DynamicClient(cluster.client), resources);
+            var gone = new ObjectId("v1", "ConfigMap", "default", "owner", "uid");
+            long before = cluster.requests();
+            for (int i = 0; i < 100; i++) {
+                assertThat(objects.get(gone)).isNull();
+            }
+            assertThat(cluster.requests() - before).isOne();
+
+            cluster.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: owner}");
+            var made = cluster.client.configMaps().inNamespace("default").withName("owner").get();
+            var uid = made.getMetadata().getUid();
+            assertThat(objects.get(new ObjectId("v1", "ConfigMap", "other", "owner", uid)))
+                    .isNull();
+            assertThat(objects.get(new ObjectId("v1", "ConfigMap", "default", "owner", uid)))
+                    .isNotNull();
+        }
+    }
 }
