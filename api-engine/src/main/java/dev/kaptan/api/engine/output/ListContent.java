@@ -1,7 +1,5 @@
 package dev.kaptan.api.engine.output;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kaptan.api.engine.cache.CachedObject;
 import dev.kaptan.api.engine.request.ApiResponse.Content;
 import dev.kaptan.api.model.json.Json;
@@ -11,10 +9,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.List;
 
-/** A list that is written object by object from the bytes that the cache holds. */
-record ListContent(byte[] head, List<CachedObject> objects) implements Content {
+/**
+ * A list that is written object by object from the bytes that the cache holds.
+ *
+ * @param length in bytes; kept, since counting them reads every object
+ */
+record ListContent(byte[] head, List<CachedObject> objects, long length) implements Content {
 
     private static final byte[] TAIL = {']', '}'};
 
@@ -24,15 +27,10 @@ record ListContent(byte[] head, List<CachedObject> objects) implements Content {
         list.set("metadata", metadata);
         list.putArray("items");
         byte[] empty = Json.bytes(list);
-        String head = new String(empty, 0, empty.length - TAIL.length, UTF_8);
-        return new ListContent(head.getBytes(UTF_8), objects);
-    }
-
-    @Override
-    public long length() {
+        byte[] head = Arrays.copyOf(empty, empty.length - TAIL.length);
         long commas = Math.max(0, objects.size() - 1);
         long bytes = objects.stream().mapToLong(object -> object.json().length()).sum();
-        return head.length + bytes + commas + TAIL.length;
+        return new ListContent(head, objects, empty.length + bytes + commas);
     }
 
     /** The objects are the cache's own. */
