@@ -22,8 +22,10 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Informers implements AutoCloseable {
     private static final Backoff BACKOFF =
             Backoff.exponential(Duration.ofMillis(200), Duration.ofSeconds(10)).jittered(0.2);
+    private static final Duration HANDSHAKE_PATIENCE = Duration.ofSeconds(2);
 
     private final KubernetesClient client;
+    private final SingleHandshake handshake = new SingleHandshake(HANDSHAKE_PATIENCE);
     private final SkipReport skips;
     private final Map<Resource<?>, Running<?>> all = new LinkedHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
@@ -54,7 +56,7 @@ public final class Informers implements AutoCloseable {
     }
 
     private <T extends HasMetadata> Running<T> create(Resource<T> resource) {
-        var running = new Running<>(client, resource, skips);
+        var running = new Running<>(new ListWatch<>(client, handshake, resource), resource, skips);
         if (started) {
             running.start();
         }
@@ -131,9 +133,9 @@ public final class Informers implements AutoCloseable {
         private final Reflector<T> reflector;
         private final Thread thread;
 
-        Running(KubernetesClient client, Resource<T> resource, SkipReport skips) {
+        Running(ListWatch<T> server, Resource<T> resource, SkipReport skips) {
             informer = new Informer<>(resource, skips);
-            reflector = new Reflector<>(new ListWatch<>(client, resource), informer, BACKOFF);
+            reflector = new Reflector<>(server, informer, BACKOFF);
             thread = WaitingThreads.builder().name("watch " + resource.path()).unstarted(reflector);
         }
 

@@ -24,10 +24,12 @@ final class ListWatch<T extends HasMetadata> {
     private static final long HEADERS_WITHIN_SECONDS = 30;
 
     private final KubernetesClient client;
+    private final SingleHandshake handshake;
     private final Resource<T> resource;
 
-    ListWatch(KubernetesClient client, Resource<T> resource) {
+    ListWatch(KubernetesClient client, SingleHandshake handshake, Resource<T> resource) {
         this.client = client;
+        this.handshake = handshake;
         this.resource = resource;
     }
 
@@ -73,6 +75,11 @@ final class ListWatch<T extends HasMetadata> {
     }
 
     private InputStream get(String query, String accept) throws IOException, InterruptedException {
+        return success(handshake.send(() -> answer(query, accept)));
+    }
+
+    private HttpResponse<InputStream> answer(String query, String accept)
+            throws IOException, InterruptedException {
         var http = client.getHttpClient();
         var request =
                 http.newHttpRequestBuilder()
@@ -82,7 +89,7 @@ final class ListWatch<T extends HasMetadata> {
                         .build();
         var pending = http.sendAsync(request, InputStream.class);
         try {
-            return success(pending.get(HEADERS_WITHIN_SECONDS, TimeUnit.SECONDS));
+            return pending.get(HEADERS_WITHIN_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
             throw new IOException(reason(failed), failed);
         } catch (TimeoutException late) {
