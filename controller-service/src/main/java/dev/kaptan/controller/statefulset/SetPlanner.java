@@ -120,26 +120,54 @@ final class SetPlanner {
 
     private void rollOut() {
         var rolling = state.rolling();
-        if (rolling != null && rolling.getMaxUnavailable() != null) {
-            int most =
-                    Math.max(1, PodCount.of(rolling.getMaxUnavailable(), state.replicas(), false));
-            int healthy = (int) replicas.values().stream().filter(state::healthy).count();
-            rollOut(most - (state.replicas() - healthy), true);
+        if (rolling == null || rolling.getMaxUnavailable() == null) {
+            replaceOne();
         } else {
-            rollOut(1, false);
+            replaceWithin(
+                    Math.max(1, PodCount.of(rolling.getMaxUnavailable(), state.replicas(), false)));
         }
     }
 
-    /** The highest ordinal with another revision goes first. */
-    private void rollOut(int atMost, boolean pastUnavailable) {
-        for (int i = state.replicas() - 1; i >= state.partition() && rolledBack < atMost; i--) {
+    /** The highest ordinal with another revision goes, once all above it are available. */
+    private void replaceOne() {
+        for (int i = state.replicas() - 1; i >= state.partition(); i--) {
             var pod = replicas.get(i);
             if (pod != null && outdated(pod)) {
-                delete.add(pod);
-                rolledBack++;
-            } else if (!pastUnavailable && unavailable(pod)) {
+                replace(pod);
                 return;
             }
+            if (unavailable(pod)) {
+                return;
+            }
+        }
+    }
+
+    /**
+     * Outdated Pods that are not ready go first. They count against the limit already, so a
+     * template that was changed back would otherwise wait for the Pods that it is meant to mend.
+     */
+    private void replaceWithin(int maxUnavailable) {
+        var outdated =
+                replicas.entrySet().stream()
+                        .filter(each ->
+                                each.getKey() >= state.partition() && outdated(each.getValue()))
+                        .sorted(Map.Entry.<Integer, Pod>comparingByKey().reversed())
+                        .map(Map.Entry::getValue)
+                        .toList();
+        var broken = outdated.stream().filter(pod -> !SetState.running(pod)).toList();
+        long available = replicas.values().stream().filter(pod -> !unavailable(pod)).count();
+        long spare = maxUnavailable - (state.replicas() - available);
+        broken.stream().limit(Math.max(0, spare + broken.size())).forEach(this::replace);
+        outdated.stream()
+                .filter(SetState::running)
+                .limit(Math.max(0, spare))
+                .forEach(this::replace);
+    }
+
+    private void replace(Pod pod) {
+        delete.add(pod);
+        if (SetState.revision(pod).equals(state.current())) {
+            rolledBack++;
         }
     }
 
