@@ -3,6 +3,7 @@ package dev.kaptan.controller.daemonset;
 import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.meta.Owners;
 import dev.kaptan.client.meta.Selectors;
 import dev.kaptan.client.work.Controller;
 import dev.kaptan.client.work.Outcome;
@@ -75,6 +76,9 @@ public final class DaemonSetController implements ControlLoop {
         if (set == null) {
             pods.forget(key);
             return Outcome.done();
+        }
+        if (Owners.terminating(set)) {
+            return Outcome.done(); // it must not replace the revision that it leaves behind
         }
         if (Selectors.isEmpty(set.getSpec().getSelector())) {
             context.events()

@@ -2,7 +2,9 @@ package dev.kaptan.controller.statefulset;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.client.meta.Owners;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.pods.PodState;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -36,6 +38,18 @@ final class SetClaims {
             }
         }
         return true;
+    }
+
+    /** Makes claims anew that were deleted while their Pod waits: it would wait for ever. */
+    void restore(SetState state) {
+        for (var pod : state.pods()) {
+            int ordinal = Ordinal.of(state.set(), pod);
+            if (state.wants(ordinal)
+                    && PodState.phase(pod).equals("Pending")
+                    && !Owners.terminating(pod)) {
+                provide(state.set(), ordinal);
+            }
+        }
     }
 
     private void create(StatefulSet set, PersistentVolumeClaim template, String name, String pod) {

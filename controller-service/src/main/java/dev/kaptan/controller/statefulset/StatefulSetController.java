@@ -3,6 +3,7 @@ package dev.kaptan.controller.statefulset;
 import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.meta.Owners;
 import dev.kaptan.client.meta.Selectors;
 import dev.kaptan.client.work.Controller;
 import dev.kaptan.client.work.Outcome;
@@ -79,7 +80,9 @@ public final class StatefulSetController implements ControlLoop {
             return Outcome.done();
         }
         var selector = set.getSpec().getSelector();
-        if (Selectors.isEmpty(selector)) {
+        // A set that is deleted without its dependents must not take its claims back, nor replace
+        // its revision: the first would delete data, the second would restart Pods later.
+        if (Selectors.isEmpty(selector) || Owners.terminating(set)) {
             return Outcome.done();
         }
         boolean settled = pods.settled(key);
@@ -154,6 +157,7 @@ public final class StatefulSetController implements ControlLoop {
         if (!plan.delete().isEmpty()) {
             return pods.writer().delete(set, plan.delete());
         }
+        claims.restore(state);
         var wanted =
                 plan.create().stream()
                         .filter(ordinal -> claims.provide(set, ordinal))

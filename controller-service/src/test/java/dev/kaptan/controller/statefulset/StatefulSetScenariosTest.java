@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.controller.simulation.SimulatedCluster;
 
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -137,5 +143,79 @@ class StatefulSetScenariosTest {
         assertThat(scaledAway.getMetadata().getOwnerReferences())
                 .extracting(owner -> owner.getKind() + "/" + owner.getName())
                 .containsExactly("Pod/db-1");
+    }
+
+    @Test
+    void aClaimThatIsDeletedWhileItsPodWaitsIsMadeAnew() {
+        awaitPod("db-0", "postgres:16");
+        var first = claims().getFirst();
+        cluster.client.resource(first).delete();
+        // No controller that protects claims runs here.
+        claims().stream()
+                .filter(claim -> uid(claim).equals(uid(first)))
+                .forEach(claim -> merge(claim, "{\"metadata\": {\"finalizers\": null}}"));
+        cluster.eventually(
+                "a new claim",
+                this::claims,
+                claims -> claims.size() == 1 && !uid(claims.getFirst()).equals(uid(first)));
+    }
+
+    /** The test does the work of the garbage collector. */
+    @Test
+    void aSetThatIsDeletedWithoutItsDependentsLeavesClaimsAndRevisionsAlone() {
+        var pod = awaitPod("db-0", "postgres:16");
+        merge(
+                read(),
+                """
+                {"spec": {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"}}}
+                """);
+        cluster.eventually("the set owns its claim", this::ownersOfClaim, owners -> owners == 1);
+        cluster.client.resource(read()).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+        awaitMirrorOfSets();
+
+        var orphan = "{\"metadata\": {\"ownerReferences\": null}}";
+        merge(claims().getFirst(), orphan);
+        revisions().forEach(revision -> merge(revision, orphan));
+        for (int look = 0; look < 10; look++) {
+            merge(pod, "{\"metadata\": {\"annotations\": {\"look\": \"%d\"}}}".formatted(look));
+            cluster.clock.pass(Duration.ZERO);
+        }
+        assertThat(ownersOfClaim()).isZero();
+        assertThat(revisions()).hasSize(1);
+    }
+
+    /** The controller has seen all earlier changes of sets once it has seen a later one. */
+    private void awaitMirrorOfSets() {
+        cluster.apply(
+                """
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: later}
+                spec:
+                  selector: {matchLabels: {app: later}}
+                  template:
+                    metadata: {labels: {app: later}}
+                    spec:
+                      containers: [{name: c, image: busybox}]
+                """);
+        awaitPod("later-0", "busybox");
+        cluster.clock.pass(Duration.ZERO);
+    }
+
+    private int ownersOfClaim() {
+        return claims().getFirst().getMetadata().getOwnerReferences().size();
+    }
+
+    private List<ControllerRevision> revisions() {
+        var all = cluster.client.apps().controllerRevisions().inNamespace("default");
+        return all.withLabel("app", "db").list().getItems();
+    }
+
+    private static String uid(HasMetadata object) {
+        return object.getMetadata().getUid();
+    }
+
+    private void merge(HasMetadata object, String json) {
+        cluster.client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), json);
     }
 }
