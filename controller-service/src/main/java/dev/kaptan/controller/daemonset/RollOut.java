@@ -23,6 +23,7 @@ final class RollOut {
             rollOut.replace();
         } else {
             rollOut.surge();
+            rollOut.retire();
         }
         return rollOut.draft.plan();
     }
@@ -31,7 +32,7 @@ final class RollOut {
         return state.staying(node).stream().filter(pod -> state.updated(pod) == updated).toList();
     }
 
-    /** An unavailable old Pod goes at once: without it nothing is lost. */
+    /** An unavailable old Pod goes at once, and counts against the limit. */
     private void replace() {
         int unavailable = 0;
         var candidates = new ArrayList<Pod>();
@@ -46,6 +47,7 @@ final class RollOut {
                 candidates.add(old.getFirst());
             } else {
                 draft.delete.add(old.getFirst());
+                unavailable++;
             }
         }
         candidates.stream()
@@ -57,7 +59,7 @@ final class RollOut {
     private void surge() {
         int surging = 0;
         var candidates = new ArrayList<String>();
-        for (var node : state.pods().keySet()) {
+        for (var node : nodes(Eligibility.RUNS)) {
             var old = ofRevision(node, false);
             var updated = ofRevision(node, true);
             if (old.size() > 1 || updated.size() > 1) {
@@ -73,5 +75,33 @@ final class RollOut {
         candidates.stream()
                 .limit(Math.max(0, state.maxSurge() - surging))
                 .forEach(draft.createOn::add);
+    }
+
+    /**
+     * No successor can start on a Node whose taint keeps new Pods away. The old Pod there goes when
+     * it is unavailable, or when enough others are available, as upstream.
+     */
+    private void retire() {
+        var old =
+                nodes(Eligibility.STAYS).stream()
+                        .flatMap(node -> ofRevision(node, false).stream())
+                        .toList();
+        long served =
+                state.pods().keySet().stream()
+                        .filter(state.nodes()::containsKey)
+                        .filter(node -> state.staying(node).stream().anyMatch(state::available))
+                        .count();
+        old.stream().filter(pod -> !state.available(pod)).forEach(draft.delete::add);
+        old.stream()
+                .filter(state::available)
+                .limit(Math.max(0, served - state.desired()))
+                .forEach(draft.delete::add);
+    }
+
+    /** The Nodes of that kind that have Pods. */
+    private List<String> nodes(Eligibility kind) {
+        return state.pods().keySet().stream()
+                .filter(node -> state.nodes().get(node) == kind)
+                .toList();
     }
 }

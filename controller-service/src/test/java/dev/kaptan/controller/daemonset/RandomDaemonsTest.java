@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Hundreds of DaemonSets in random states, of which each comes to rest. */
+/** A thousand DaemonSets in random states, of which each comes to rest. */
 class RandomDaemonsTest {
     private static final List<String> NODES = List.of("a", "b", "c", "d", "e");
     private static final List<String> STATES =
@@ -21,7 +21,7 @@ class RandomDaemonsTest {
 
     @Test
     void everyNodeEndsWithOnePodOfTheNewRevision() {
-        for (int seed = 0; seed < 500; seed++) {
+        for (int seed = 0; seed < 1000; seed++) {
             var random = new SplittableRandom(seed);
             boolean surge = random.nextBoolean();
             var set =

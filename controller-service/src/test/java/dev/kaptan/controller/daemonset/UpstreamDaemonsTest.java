@@ -86,11 +86,18 @@ class UpstreamDaemonsTest {
         check(
                 plan.delete().stream().map(pod -> pod.getMetadata().getName()).toList(),
                 (List<String>) row.get("deletes"),
-                (String) row.get("deletesFurther"));
+                deletesFurther(row));
         check(
                 plan.createOn(),
                 (List<String>) row.get("createsOn"),
                 (String) row.get("createsFurther"));
+    }
+
+    /** Where versions differ the later one counts: it keeps to {@code maxUnavailable}. */
+    private static @Nullable String deletesFurther(Map<String, Object> row) {
+        return "none".equals(row.get("deletesFurtherIn137"))
+                ? null
+                : (String) row.get("deletesFurther");
     }
 
     /** Of {@code 2 of a b c} any two may be taken. */
