@@ -122,7 +122,7 @@ record Conclusion(boolean success, String reason, String message) {
     static @Nullable Duration untilDeadline(JobState state) {
         Long limit = state.spec().getActiveDeadlineSeconds();
         var start = Times.parse(state.status().getStartTime());
-        return limit == null || start == null || state.suspended()
+        return limit == null || start == null || state.suspended() || state.resuming()
                 ? null
                 : Duration.between(state.now(), Times.later(start, limit));
     }

@@ -56,6 +56,15 @@ record JobState(Job job, List<Pod> pods, Set<String> released, boolean settled, 
         return Boolean.TRUE.equals(spec().getSuspend());
     }
 
+    /** Whether the Job was resumed and its status still has the start time from before. */
+    boolean resuming() {
+        return !suspended()
+                && status().getConditions().stream()
+                        .anyMatch(each ->
+                                each.getType().equals("Suspended")
+                                        && each.getStatus().equals("True"));
+    }
+
     int parallelism() {
         return or(spec().getParallelism(), 1);
     }

@@ -7,6 +7,8 @@ import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,5 +121,61 @@ class JobScenariosTest {
         cluster.client.resource(read("gone")).delete();
         pods.forEach(pod -> cluster.client.resource(pod).delete());
         cluster.eventually("no Pod is left", cluster::pods, List::isEmpty);
+    }
+
+    @Test
+    void theDeadlineOfAJobBeginsAnewWhenItIsResumed() {
+        cluster.apply(job("paused", "activeDeadlineSeconds: 100"));
+        cluster.awaitActive(1);
+        suspend("paused", true);
+        awaitConditions("paused", "Suspended");
+        cluster.clock.pass(Duration.ofHours(1));
+
+        suspend("paused", false);
+        cluster.awaitActive(1);
+        var resumed =
+                cluster.eventually(
+                        "a new start",
+                        () -> read("paused"),
+                        job -> "2026-01-01T01:00:00Z".equals(job.getStatus().getStartTime()));
+        assertThat(types(resumed)).containsExactly("Suspended");
+        var late =
+                cluster.eventually(
+                        "the new deadline ends the Job",
+                        () -> {
+                            cluster.clock.pass(Duration.ofSeconds(100));
+                            return read("paused");
+                        },
+                        job -> types(job).contains("Failed"));
+        assertThat(late.getStatus().getConditions().getLast().getReason())
+                .isEqualTo("DeadlineExceeded");
+    }
+
+    private void suspend(String name, boolean suspend) {
+        cluster.client
+                .resource(read(name))
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"spec\": {\"suspend\": %s}}".formatted(suspend));
+    }
+
+    @Test
+    void aPodThatIsDeletedByHandCountsAsOneFailureAndFinishedWorkIsNotRepeated() {
+        cluster.apply(job("twice", "completions: 2"));
+        var done = cluster.awaitActive(1).getFirst();
+        cluster.exit(done, 0);
+        cluster.client.resource(done).delete();
+        cluster.client.resource(cluster.awaitActive(1).getFirst()).delete();
+        cluster.eventually(
+                "the failure is counted",
+                () -> read("twice").getStatus().getFailed(),
+                failed -> failed != null);
+        cluster.clock.pass(Duration.ofSeconds(10));
+
+        cluster.exit(cluster.awaitActive(1).getFirst(), 0);
+        var job = awaitConditions("twice", "SuccessCriteriaMet", "Complete");
+        assertThat(job.getStatus().getSucceeded()).isEqualTo(2);
+        assertThat(job.getStatus().getFailed()).isEqualTo(1);
+        assertThat(cluster.pods()).hasSize(1);
     }
 }
