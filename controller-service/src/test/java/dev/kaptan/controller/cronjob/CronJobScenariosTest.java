@@ -130,4 +130,30 @@ class CronJobScenariosTest {
                                         .getName()
                                         .equals(first.getMetadata().getLabels().get("job-name")));
     }
+
+    @Test
+    void aClockThatJumpsAnHourStartsTheLastMissedRunAndNoneTwice()
+            throws IOException, InterruptedException {
+        start("2026-01-01T00:00:30Z");
+        int before = cluster.clock.waiting();
+        cluster.apply(cronJob("*/10 * * * *", "Allow"));
+        awaitNextInTimer(before);
+        cluster.setClockAhead(Duration.ofHours(1));
+        cluster.clock.pass(Duration.ofMinutes(1));
+        awaitRun("2026-01-01T01:00:00Z");
+        assertThat(jobs()).hasSize(1);
+
+        cluster.setClockAhead(Duration.ZERO);
+        for (int step = 0; step < 6; step++) {
+            cluster.clock.pass(Duration.ofMinutes(10));
+        }
+        assertThat(jobs()).hasSize(1);
+        cluster.eventually(
+                "a run after the one that was made",
+                () -> {
+                    cluster.clock.pass(Duration.ofMinutes(1));
+                    return read().getStatus().getLastScheduleTime();
+                },
+                time -> time.compareTo("2026-01-01T01:00:00Z") > 0);
+    }
 }
