@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 
 /** Makes and deletes the volumes of {@link DirectoryClass}, with upstream's Events. */
 final class DirectoryProvisioner {
@@ -237,11 +238,23 @@ final class DirectoryProvisioner {
      */
     @Nullable PersistentVolume delete(PersistentVolume volume) throws InterruptedException {
         var name = volume.getMetadata().getName();
+        var current = client.persistentVolumes().withName(name).get();
+        if (current == null || !isReclaimedAlike(current, volume)) {
+            return null; // the mirror lagged, and will wake the volume again
+        }
         var node = names.of(volume);
         if (node != null && client.nodes().withName(node).get() != null) {
             directories.remove(new Handle(node, name));
         }
         var deleted = client.persistentVolumes().withName(name).delete();
         return client.persistentVolumes().withName(name).get();
+    }
+
+    /** A user may have saved the data just now: by the policy Retain, or for another claim. */
+    private static boolean isReclaimedAlike(PersistentVolume one, PersistentVolume other) {
+        return Objects.equals(
+                        one.getSpec().getPersistentVolumeReclaimPolicy(),
+                        other.getSpec().getPersistentVolumeReclaimPolicy())
+                && Objects.equals(one.getSpec().getClaimRef(), other.getSpec().getClaimRef());
     }
 }

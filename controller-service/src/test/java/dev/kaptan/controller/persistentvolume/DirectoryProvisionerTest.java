@@ -176,6 +176,26 @@ class DirectoryProvisionerTest {
         assertThat(recorded()).containsExactly("Provisioning", "ProvisioningSucceeded", LAST);
     }
 
+    /** Claims and volumes have a watch each, so the claim's end may be known before the change. */
+    @Test
+    void keepsTheDataOfAVolumeThatWasSetToRetainThoughTheMirrorLags() throws InterruptedException {
+        var node =
+                new NodeBuilder()
+                        .withNewMetadata()
+                        .withName("n")
+                        .addToLabels("kubernetes.io/hostname", "n")
+                        .endMetadata()
+                        .build();
+        var provisioner = provisioner(node);
+        var claim = StorageModel.claim("c", "1Gi").build();
+        provisioner.provision(new Step.Provision(claim, DirectoryClass.standard(), "n"));
+        var mirrored = client.persistentVolumes().withName("pvc-uid-c").get();
+        volume = volume.replace("\"Delete\"", "\"Retain\"");
+        changes.clear();
+        assertThat(provisioner.delete(mirrored)).isNull();
+        assertThat(changes).isEmpty();
+    }
+
     private List<String> recorded() throws InterruptedException {
         var reasons = new ArrayList<String>();
         while (!reasons.contains(LAST)) {
