@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 
 /** Looks at each autoscaler every 15 s. Without autoscalers nothing is looked at. */
 public final class AutoscalerController implements ControlLoop {
@@ -35,23 +36,31 @@ public final class AutoscalerController implements ControlLoop {
     private final MetricSource metrics;
     private final Store<HorizontalPodAutoscaler> autoscalers;
     private final Store<Pod> pods;
+    private final Rivals rivals;
     private final Controller<ObjectKey> controller;
 
     /** By uid, so that a namesake begins anew. */
     private final Map<String, ScalingHistory> histories = new ConcurrentHashMap<>();
 
     public AutoscalerController(ControllerContext shared) {
+        this(shared, ApiMetrics::new);
+    }
+
+    AutoscalerController(
+            ControllerContext shared,
+            BiFunction<DynamicClient, ServedResources, MetricSource> source) {
         var context = shared.of("horizontal-pod-autoscaler");
         this.context = context;
         client = new DynamicClient(context.client());
         var kinds = new ServedResources(new Discovery(client), context.clock());
         scales = new ScaleClient(client, kinds);
-        metrics = new ApiMetrics(client, kinds);
+        metrics = source.apply(client, kinds);
         controller =
                 context.controllers()
                         .controller("horizontal_pod_autoscaler", WORKERS, this::reconcile);
         pods = context.informers().of(Pod.class).store();
         autoscalers = context.informers().of(HorizontalPodAutoscaler.class).store();
+        rivals = new Rivals(autoscalers);
         context.informers().of(HorizontalPodAutoscaler.class).handle(new Changes());
     }
 
@@ -75,6 +84,7 @@ public final class AutoscalerController implements ControlLoop {
         try {
             scale = scales.get(namespace, autoscaler.getSpec().getScaleTargetRef());
         } catch (RuntimeException failure) {
+            rivals.forget(autoscaler);
             return unscalable(
                     autoscaler,
                     new Decision.Condition(
@@ -85,39 +95,55 @@ public final class AutoscalerController implements ControlLoop {
                                     + FailureMessage.of(failure)),
                     new Decision.Warning("FailedGetScale", FailureMessage.of(failure)));
         }
-        var selector = scale.getStatus() == null ? null : scale.getStatus().getSelector();
-        if (selector == null || selector.isEmpty()) {
-            return unscalable(
+        var text = scale.getStatus() == null ? null : scale.getStatus().getSelector();
+        if (text == null || text.isEmpty()) {
+            return withoutSelector(
                     autoscaler,
-                    new Decision.Condition(
-                            "ScalingActive",
-                            false,
-                            "InvalidSelector",
-                            "the HPA target's scale is missing a selector"),
+                    "the HPA target's scale is missing a selector",
                     new Decision.Warning("SelectorRequired", "selector is required"));
         }
-        var rivals = rivals(autoscaler);
-        if (rivals.size() > 1) {
+        TextSelector selector;
+        try {
+            selector = new TextSelector(text);
+        } catch (IllegalArgumentException malformed) {
             var why =
-                    "pods by selector %s are controlled by multiple HPAs: %s"
-                            .formatted(selector, rivals);
-            return unscalable(
-                    autoscaler,
-                    new Decision.Condition("ScalingActive", false, "AmbiguousSelector", why),
-                    new Decision.Warning("AmbiguousSelector", why));
+                    "couldn't convert selector into a corresponding internal selector object: "
+                            + malformed.getMessage();
+            return withoutSelector(autoscaler, why, new Decision.Warning("InvalidSelector", why));
         }
-        look(autoscaler, scale, selector);
-        return Outcome.again(PERIOD);
+        rivals.remember(autoscaler, selector);
+        var selected = pods.inNamespace(namespace).stream().filter(selector::selects).toList();
+        return unlessAmbiguous(autoscaler, scale, target(scale, text, selected));
     }
 
-    /** All autoscalers of the same workload: they would undo each other's changes. */
-    private List<String> rivals(HorizontalPodAutoscaler autoscaler) {
-        var target = autoscaler.getSpec().getScaleTargetRef();
-        return autoscalers.inNamespace(autoscaler.getMetadata().getNamespace()).stream()
-                .filter(each -> each.getSpec().getScaleTargetRef().equals(target))
-                .map(each -> ObjectKey.of(each).toString())
-                .sorted()
-                .toList();
+    private Outcome withoutSelector(
+            HorizontalPodAutoscaler autoscaler, String why, Decision.Warning warning)
+            throws InterruptedException {
+        rivals.forget(autoscaler);
+        return unscalable(
+                autoscaler,
+                new Decision.Condition("ScalingActive", false, "InvalidSelector", why),
+                warning);
+    }
+
+    /** Shared Pods spoil the metrics only: the limits of the size still hold, as upstream. */
+    private Outcome unlessAmbiguous(HorizontalPodAutoscaler autoscaler, Scale scale, Target target)
+            throws InterruptedException {
+        var names = rivals.ofWorkload(autoscaler);
+        if (names.size() < 2
+                && AutoscalerPlanner.isWithinLimits(autoscaler.getSpec(), target.replicas())) {
+            names = rivals.ofPods(autoscaler, target.pods());
+        }
+        if (names.size() < 2) {
+            return look(autoscaler, scale, target);
+        }
+        var why =
+                "pods by selector %s are controlled by multiple HPAs: %s"
+                        .formatted(target.selector(), names);
+        return unscalable(
+                autoscaler,
+                new Decision.Condition("ScalingActive", false, "AmbiguousSelector", why),
+                new Decision.Warning("AmbiguousSelector", why));
     }
 
     private Outcome unscalable(
@@ -137,10 +163,9 @@ public final class AutoscalerController implements ControlLoop {
         return Outcome.again(PERIOD);
     }
 
-    private void look(HorizontalPodAutoscaler autoscaler, Scale scale, String selector)
+    private Outcome look(HorizontalPodAutoscaler autoscaler, Scale scale, Target target)
             throws InterruptedException {
         var uid = autoscaler.getMetadata().getUid();
-        var target = target(autoscaler, scale, selector);
         var now = context.clock().instant();
         var decision =
                 AutoscalerPlanner.plan(
@@ -149,7 +174,7 @@ public final class AutoscalerController implements ControlLoop {
                         target,
                         metrics,
                         histories.get(uid),
-                        now);
+                        new LookTime(now, context.controllers().steadyClock().instant()));
         decision.failures()
                 .forEach(each ->
                         context.events().warning(autoscaler, each.reason(), each.message()));
@@ -158,18 +183,10 @@ public final class AutoscalerController implements ControlLoop {
         }
         histories.put(uid, decision.history());
         write(autoscaler, AutoscalerStatus.after(autoscaler, target.replicas(), decision, now));
+        return Outcome.again(PERIOD);
     }
 
-    private Target target(HorizontalPodAutoscaler autoscaler, Scale scale, String selector) {
-        var wanted = new TextSelector(selector);
-        var selected =
-                pods.inNamespace(autoscaler.getMetadata().getNamespace()).stream()
-                        .filter(pod ->
-                                wanted.test(
-                                        pod.getMetadata().getLabels() == null
-                                                ? Map.of()
-                                                : pod.getMetadata().getLabels()))
-                        .toList();
+    private static Target target(Scale scale, String selector, List<Pod> selected) {
         var replicas = scale.getSpec().getReplicas();
         var present = scale.getStatus().getReplicas();
         return new Target(
@@ -228,6 +245,7 @@ public final class AutoscalerController implements ControlLoop {
         @Override
         public void deleted(HorizontalPodAutoscaler last) {
             histories.remove(last.getMetadata().getUid());
+            rivals.forget(last);
         }
     }
 }

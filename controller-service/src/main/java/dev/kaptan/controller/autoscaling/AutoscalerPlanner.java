@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricTarget;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +27,7 @@ final class AutoscalerPlanner {
 
     private final HorizontalPodAutoscalerSpec spec;
     private final Target target;
-    private final Instant now;
+    private final LookTime now;
 
     /** By type, in upstream's order: that of their first mention. */
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
@@ -37,7 +36,7 @@ final class AutoscalerPlanner {
     private ScalingHistory history;
 
     private AutoscalerPlanner(
-            HorizontalPodAutoscalerSpec spec, Target target, ScalingHistory history, Instant now) {
+            HorizontalPodAutoscalerSpec spec, Target target, ScalingHistory history, LookTime now) {
         this.spec = spec;
         this.target = target;
         this.history = history;
@@ -53,13 +52,23 @@ final class AutoscalerPlanner {
             Target target,
             MetricSource source,
             @Nullable ScalingHistory history,
-            Instant now) {
-        var known = history == null ? ScalingHistory.begin(target.replicas(), now) : history;
+            LookTime now) {
+        var known =
+                history == null ? ScalingHistory.begin(target.replicas(), now.steady()) : history;
         return new AutoscalerPlanner(spec, target, known, now).plan(namespace, source);
     }
 
+    /** Whether a size is within the limits, where the metrics alone decide. */
+    static boolean isWithinLimits(HorizontalPodAutoscalerSpec spec, int replicas) {
+        return least(spec) <= replicas && replicas <= spec.getMaxReplicas();
+    }
+
+    private static int least(HorizontalPodAutoscalerSpec spec) {
+        return spec.getMinReplicas() == null ? 1 : spec.getMinReplicas();
+    }
+
     private Decision plan(String namespace, MetricSource source) {
-        int least = spec.getMinReplicas() == null ? 1 : spec.getMinReplicas();
+        int least = least(spec);
         int most = spec.getMaxReplicas();
         set(
                 ABLE,
@@ -80,7 +89,8 @@ final class AutoscalerPlanner {
         if (target.replicas() < least) {
             return resize(least, "Current number of replicas below Spec.MinReplicas", List.of());
         }
-        var calculator = new ReplicaCalculator(target, Tolerance.of(spec.getBehavior()), now);
+        var calculator =
+                new ReplicaCalculator(target, Tolerance.of(spec.getBehavior()), now.wall());
         return measured(new MetricReader(source, namespace, calculator), least, most);
     }
 
@@ -153,9 +163,9 @@ final class AutoscalerPlanner {
 
     private Decision paced(Proposal.Size size, Pace.Range range, List<MetricStatus> statuses) {
         var pace = ScalingRules.of(spec.getBehavior());
-        var stable = pace.stabilize(size.replicas(), range.current(), history, now);
-        history = history.recommended(size.replicas(), now);
-        var limited = pace.restrict(stable.replicas(), range, history, now);
+        var stable = pace.stabilize(size.replicas(), range.current(), history, now.steady());
+        history = history.recommended(size.replicas(), now.steady());
+        var limited = pace.restrict(stable.replicas(), range, history, now.steady());
         set(ABLE, true, stable.reason(), stable.message());
         set("ScalingLimited", limited.applied(), limited.reason(), limited.message());
         if (limited.replicas() == range.current()) {
@@ -177,7 +187,7 @@ final class AutoscalerPlanner {
                 "SucceededRescale",
                 "the HPA controller was able to update the target scale to " + replicas);
         if (spec.getBehavior() != null) {
-            history = history.changed(replicas - target.replicas(), now);
+            history = history.changed(replicas - target.replicas(), now.steady());
         }
         return new Decision(replicas, reason, conditions(), statuses, warnings, history, false);
     }

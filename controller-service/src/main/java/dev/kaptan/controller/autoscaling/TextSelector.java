@@ -1,5 +1,7 @@
 package dev.kaptan.controller.autoscaling;
 
+import io.fabric8.kubernetes.api.model.Pod;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -57,5 +59,10 @@ final class TextSelector implements Predicate<Map<String, String>> {
     @Override
     public boolean test(Map<String, String> labels) {
         return requirements.stream().allMatch(each -> each.matches(labels));
+    }
+
+    boolean selects(Pod pod) {
+        var labels = pod.getMetadata().getLabels();
+        return test(labels == null ? Map.of() : labels);
     }
 }

@@ -47,7 +47,8 @@ class AutoscalerScenariosTest {
         var now = START.plusSeconds(seconds);
         var source = new FakeMetrics(Map.of("externalMetrics", Map.of("q", List.of(queued))), now);
         var target = new Target(replicas, replicas, "", List.of());
-        var decision = AutoscalerPlanner.plan(spec, "n", target, source, history, now);
+        var decision =
+                AutoscalerPlanner.plan(spec, "n", target, source, history, new LookTime(now, now));
         history = decision.history();
         replicas = decision.replicas();
         return replicas;

@@ -47,7 +47,9 @@ class UpstreamAutoscalerTest {
             var metrics = new FakeMetrics(step, now);
             int present = step.containsKey("pods") ? metrics.pods.size() : replicas;
             var target = new Target(replicas, present, "", metrics.pods);
-            var decision = AutoscalerPlanner.plan(spec, "n", target, metrics, history, now);
+            var decision =
+                    AutoscalerPlanner.plan(
+                            spec, "n", target, metrics, history, new LookTime(now, now));
             history = decision.history();
             replicas = decision.replicas();
             check(decision, (Map<String, Object>) step.get("result"), step.toString());
