@@ -1,7 +1,5 @@
 package dev.kaptan.controller.bootstrap;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.controller.simulation.SimulatedCluster;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 
@@ -12,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -77,9 +76,11 @@ class BootstrapControllerTest {
                     "the expired one has gone with its signature",
                     () -> info(cluster),
                     Set.of("kubeconfig", "jws-kubeconfig-aaaaaa")::equals);
-            assertThat(cluster.client.secrets().inNamespace("kube-system").list().getItems())
-                    .extracting(each -> each.getMetadata().getName())
-                    .containsExactly("bootstrap-token-aaaaaa", "bootstrap-token-cccccc");
+            var secrets = cluster.client.secrets().inNamespace("kube-system");
+            cluster.eventually(
+                    "another loop has deleted its Secret",
+                    () -> SimulatedCluster.names(secrets.list().getItems()),
+                    List.of("bootstrap-token-aaaaaa", "bootstrap-token-cccccc")::equals);
         }
     }
 }
