@@ -34,27 +34,57 @@ final class Inventory {
     private final Map<String, List<PooledDevice>> byNode = new HashMap<>();
     private final List<PooledDevice> wide = new ArrayList<>();
 
+    /** By driver and pool; read again only where its slices have changed. */
+    private final Map<String, ReadPool> read = new HashMap<>();
+
+    private record ReadPool(List<ResourceSliceSpec> slices, List<Placed> devices) {}
+
+    /** A device, and the Node that it is local to; null where several reach it. */
+    private record Placed(PooledDevice device, @Nullable String node) {}
+
     private Inventory() {}
 
     static Inventory of(Collection<ResourceSlice> slices) {
+        return new Inventory().after(slices);
+    }
+
+    /** The inventory of these slices. Pools that are as before are not read again. */
+    Inventory after(Collection<ResourceSlice> slices) {
         var pools = new TreeMap<String, List<ResourceSlice>>();
         for (ResourceSlice slice : slices) {
             String pool = slice.getSpec().getDriver() + "/" + slice.getSpec().getPool().getName();
             pools.computeIfAbsent(pool, absent -> new ArrayList<>()).add(slice);
         }
         var inventory = new Inventory();
-        pools.values().forEach(inventory::addPool);
+        pools.forEach((name, all) -> inventory.add(name, pool(read.get(name), newest(all))));
         return inventory;
     }
 
-    private void addPool(List<ResourceSlice> all) {
+    private void add(String name, ReadPool pool) {
+        read.put(name, pool);
+        for (Placed each : pool.devices()) {
+            var node = each.node();
+            if (node == null) {
+                wide.add(each.device());
+            } else {
+                byNode.computeIfAbsent(node, absent -> new ArrayList<>()).add(each.device());
+            }
+        }
+    }
+
+    private static List<ResourceSliceSpec> newest(List<ResourceSlice> all) {
         long newest = all.stream().mapToLong(Inventory::generation).max().orElse(0);
-        List<ResourceSliceSpec> slices =
-                all.stream()
-                        .filter(slice -> generation(slice) == newest)
-                        .sorted(Comparator.comparing(slice -> slice.getMetadata().getName()))
-                        .map(ResourceSlice::getSpec)
-                        .toList();
+        return all.stream()
+                .filter(slice -> generation(slice) == newest)
+                .sorted(Comparator.comparing(slice -> slice.getMetadata().getName()))
+                .map(ResourceSlice::getSpec)
+                .toList();
+    }
+
+    private static ReadPool pool(@Nullable ReadPool before, List<ResourceSliceSpec> slices) {
+        if (before != null && before.slices().equals(slices)) {
+            return before;
+        }
         ResourceSliceSpec first = slices.getFirst();
         var pool =
                 new Pool(
@@ -62,9 +92,11 @@ final class Inventory {
                         first.getPool().getName(),
                         problem(slices),
                         counters(slices));
+        var devices = new ArrayList<Placed>();
         for (ResourceSliceSpec slice : slices) {
-            slice.getDevices().forEach(device -> addDevice(pool, slice, device));
+            slice.getDevices().forEach(device -> place(pool, slice, device, devices));
         }
+        return new ReadPool(slices, devices);
     }
 
     private static Map<String, Quantity> counters(List<ResourceSliceSpec> slices) {
@@ -99,17 +131,17 @@ final class Inventory {
         return unique ? null : "invalid";
     }
 
-    private void addDevice(Pool pool, ResourceSliceSpec slice, Device device) {
+    private static void place(
+            Pool pool, ResourceSliceSpec slice, Device device, List<Placed> devices) {
         boolean each = Boolean.TRUE.equals(slice.getPerDeviceNodeSelection());
         var nodeName = each ? device.getNodeName() : slice.getNodeName();
         var selector = each ? device.getNodeSelector() : slice.getNodeSelector();
         var everywhere = each ? device.getAllNodes() : slice.getAllNodes();
         try {
             if (nodeName != null && !nodeName.isEmpty()) {
-                var local = new PooledDevice(pool, device, nodeName, null);
-                byNode.computeIfAbsent(nodeName, absent -> new ArrayList<>()).add(local);
+                devices.add(new Placed(new PooledDevice(pool, device, nodeName, null), nodeName));
             } else if (Boolean.TRUE.equals(everywhere) || selector != null) {
-                wide.add(new PooledDevice(pool, device, null, selector));
+                devices.add(new Placed(new PooledDevice(pool, device, null, selector), null));
             }
         } catch (IllegalArgumentException odd) {
             // It keeps no other device from being used.

@@ -107,7 +107,7 @@ public final class MirroredDevices implements DeviceLookup {
     private Inventory current() {
         long now = changes.get();
         if (now != known) {
-            inventory = Inventory.of(slices.list());
+            inventory = inventory.after(slices.list());
             known = now;
         }
         return inventory;
