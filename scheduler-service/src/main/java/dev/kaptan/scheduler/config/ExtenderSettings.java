@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A program outside of the scheduler that has a say (upstream's {@code Extender}). A verb is the
@@ -18,17 +19,21 @@ import java.util.Set;
  * @param knowsNodes whether it is told names of Nodes only ({@code nodeCacheCapable})
  * @param managedResources it is asked about Pods that want one of these; about all if there are
  *     none
+ * @param ignoredResources the managed resources that the scheduler does not count ({@code
+ *     ignoredByScheduler})
  * @param ignorable whether Pods are scheduled without it while it does not answer
  */
 public record ExtenderSettings(
         String urlPrefix,
         String filterVerb,
         String prioritizeVerb,
+        String preemptVerb,
         String bindVerb,
         int weight,
         Duration timeout,
         boolean knowsNodes,
         Set<String> managedResources,
+        Set<String> ignoredResources,
         boolean ignorable,
         @Nullable Tls tls) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -42,6 +47,7 @@ public record ExtenderSettings(
 
     public ExtenderSettings {
         managedResources = Set.copyOf(managedResources);
+        ignoredResources = Set.copyOf(ignoredResources);
     }
 
     static List<ExtenderSettings> read(Fields file, Problems problems) {
@@ -63,40 +69,42 @@ public record ExtenderSettings(
             problems.invalid(
                     fields.at("weight"), weight, "must have a positive weight applied to it");
         }
-        if (!fields.text("preemptVerb", "").isEmpty()) {
-            problems.add(
-                    fields.at("preemptVerb") + ": Forbidden: this scheduler does not ask for it");
-        }
         var url = fields.text("urlPrefix", "");
         if (!url.matches("https?://.+")) {
             problems.invalid(fields.at("urlPrefix"), url, "must be an http or https URL");
         }
         var tls = fields.object("tlsConfig");
         fields.flag("enableHTTPS"); // the URL says it
+        var resources =
+                fields.objects("managedResources", each -> managed(each, managed, problems));
         return new ExtenderSettings(
                 url.replaceAll("/+$", ""),
                 fields.text("filterVerb", ""),
                 fields.text("prioritizeVerb", ""),
+                fields.text("preemptVerb", ""),
                 fields.text("bindVerb", ""),
                 weight,
                 timeout(fields, problems),
                 fields.flag("nodeCacheCapable"),
-                Set.copyOf(
-                        fields.objects(
-                                "managedResources", each -> managed(each, managed, problems))),
+                resources.stream().map(Managed::name).collect(Collectors.toSet()),
+                resources.stream()
+                        .filter(Managed::ignored)
+                        .map(Managed::name)
+                        .collect(Collectors.toSet()),
                 fields.flag("ignorable"),
                 tls == null ? null : tls.whole(ExtenderSettings::tls));
     }
 
-    private static String managed(Fields fields, Set<String> seen, Problems problems) {
+    private record Managed(String name, boolean ignored) {}
+
+    private static Managed managed(Fields fields, Set<String> seen, Problems problems) {
         var name = fields.text("name", "");
-        fields.flag("ignoredByScheduler");
         if (!name.contains("/") || name.contains("kubernetes.io/")) {
             problems.invalid(fields.at("name"), name, "is an invalid extended resource name");
         } else if (!seen.add(name)) {
             problems.invalid(fields.at("name"), name, "duplicate extender managed resource name");
         }
-        return name;
+        return new Managed(name, fields.flag("ignoredByScheduler"));
     }
 
     /** In Go's notation. */

@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What upstream's {@code KubeSchedulerConfiguration} ({@code kubescheduler.config.k8s.io/v1}) says
@@ -36,6 +38,20 @@ public record SchedulerConfig(
     public SchedulerConfig {
         profiles = List.copyOf(profiles);
         extenders = List.copyOf(extenders);
+    }
+
+    /** Whether a profile has a list of default constraints for the spread of Pods. */
+    public boolean listsDefaultSpreads() {
+        return profiles.stream()
+                .map(profile -> profile.args().spread())
+                .anyMatch(spread -> spread != null && !spread.isEmpty());
+    }
+
+    /** The extended resources that a profile leaves to others, extenders among them. */
+    public Set<String> ignoredResources(Profile profile) {
+        var ignored = new HashSet<>(profile.args().ignoredResources());
+        extenders.forEach(extender -> ignored.addAll(extender.ignoredResources()));
+        return ignored;
     }
 
     /** One profile with upstream's defaults. */

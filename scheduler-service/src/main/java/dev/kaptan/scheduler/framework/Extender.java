@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.framework;
 
+import dev.kaptan.scheduler.framework.Preemption.Outcome.Evict;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 
@@ -27,6 +28,17 @@ public interface Extender {
      * not answer.
      */
     long @Nullable [] rate(PodInfo pod, List<NodeInfo> feasible);
+
+    /**
+     * The ways to make room for the Pod that it accepts, each with the victims that it wants.
+     *
+     * @param nodes those of the candidates, by their names
+     * @throws ExtenderFailure if there is no answer, and Pods must not be evicted without it
+     */
+    default List<Evict> evictions(
+            PodInfo pod, List<Evict> candidates, Map<String, NodeInfo> nodes) {
+        return candidates;
+    }
 
     /** A Pod is not scheduled now, as an extender that it needs does not answer. */
     final class ExtenderFailure extends RuntimeException {

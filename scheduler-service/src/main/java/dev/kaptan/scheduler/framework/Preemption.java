@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,21 +42,24 @@ public final class Preemption {
                     .thenComparingInt(evict -> evict.victims().size());
 
     private final List<Filter> filters;
+    private final List<Extender> extenders;
     private final BudgetLookup budgets;
     private final int percentage;
     private final int atLeast;
     private final RandomGenerator random;
 
     public Preemption(List<Filter> filters, BudgetLookup budgets, RandomGenerator random) {
-        this(filters, budgets, PERCENTAGE, ENOUGH, random);
+        this(filters, List.of(), budgets, PERCENTAGE, ENOUGH, random);
     }
 
     /**
+     * @param extenders asked in their order, each about the candidates that those before it left
      * @param percentage of the Nodes to look at
      * @param atLeast so many of them in any case
      */
     public Preemption(
             List<Filter> filters,
+            List<Extender> extenders,
             BudgetLookup budgets,
             int percentage,
             int atLeast,
@@ -63,6 +67,7 @@ public final class Preemption {
         this.percentage = percentage;
         this.atLeast = atLeast;
         this.filters = List.copyOf(filters);
+        this.extenders = List.copyOf(extenders);
         this.budgets = budgets;
         this.random = random;
     }
@@ -91,16 +96,31 @@ public final class Preemption {
         }
         var reasons = new TreeMap<String, Integer>();
         var candidates = new ArrayList<Outcome.Evict>();
+        var nodes = new HashMap<String, NodeInfo>();
         var rules = filters.stream().map(filter -> rule(filter, pod, cluster)).toList();
         for (int index : sample(diagnosis)) {
             Outcome.@Nullable Evict candidate = candidate(pod, rules, cluster, index, reasons);
             if (candidate != null) {
                 candidates.add(candidate);
+                nodes.put(candidate.nodeName(), cluster.nodes().get(index));
             }
         }
         return candidates.isEmpty()
                 ? new Outcome.Futile(explain(diagnosis, reasons))
-                : Collections.min(candidates, LEAST_LOSS);
+                : choose(pod, candidates, nodes);
+    }
+
+    private Outcome choose(
+            PodInfo pod, List<Outcome.Evict> candidates, Map<String, NodeInfo> nodes) {
+        var accepted = candidates;
+        for (Extender extender : extenders) {
+            if (!accepted.isEmpty() && extender.concerns(pod)) {
+                accepted = extender.evictions(pod, accepted, nodes);
+            }
+        }
+        return accepted.isEmpty()
+                ? new Outcome.Futile("preemption: no candidate node for preemption")
+                : Collections.min(accepted, LEAST_LOSS);
     }
 
     private List<Integer> sample(Diagnosis diagnosis) {

@@ -13,6 +13,7 @@ import dev.kaptan.scheduler.framework.Preemption;
 import dev.kaptan.scheduler.framework.Profile;
 import dev.kaptan.scheduler.framework.Sampling;
 import dev.kaptan.scheduler.framework.Score;
+import dev.kaptan.scheduler.framework.SiblingLookup;
 import dev.kaptan.scheduler.framework.Weighted;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.plugins.AddedAffinity;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
@@ -44,6 +46,7 @@ final class Profiles {
     private final DriverLimits limits;
     private final DeviceLookup devices;
     private final BudgetLookup budgets;
+    private final SiblingLookup siblings;
     private final List<? extends Extender> extenders;
 
     Profiles(
@@ -51,23 +54,29 @@ final class Profiles {
             DriverLimits limits,
             DeviceLookup devices,
             BudgetLookup budgets,
+            SiblingLookup siblings,
             List<? extends Extender> extenders) {
         this.volumes = volumes;
         this.limits = limits;
         this.devices = devices;
         this.budgets = budgets;
+        this.siblings = siblings;
         this.extenders = extenders;
     }
 
     /** By the names that Pods carry. */
     Map<String, Profile> of(SchedulerConfig config) {
         var profiles = new LinkedHashMap<String, Profile>();
-        config.profiles().forEach(each -> profiles.put(each.schedulerName(), profile(each)));
+        config.profiles()
+                .forEach(each ->
+                        profiles.put(
+                                each.schedulerName(),
+                                profile(each, config.ignoredResources(each))));
         return profiles;
     }
 
-    private Profile profile(SchedulerConfig.Profile config) {
-        var filters = filters(config);
+    private Profile profile(SchedulerConfig.Profile config, Set<String> ignoredResources) {
+        var filters = filters(config, ignoredResources);
         var placement =
                 new Placement(
                         filters,
@@ -80,6 +89,7 @@ final class Profiles {
                 config.plugins().preemption()
                         ? new Preemption(
                                 filters,
+                                List.copyOf(extenders),
                                 budgets,
                                 candidates.percentage(),
                                 candidates.absolute(),
@@ -88,14 +98,14 @@ final class Profiles {
         return new Profile(placement, preemption, defaults(config));
     }
 
-    private static UnaryOperator<PodInfo> defaults(SchedulerConfig.Profile config) {
+    private UnaryOperator<PodInfo> defaults(SchedulerConfig.Profile config) {
         List<DefaultSpread> spread = config.args().spread();
         return spread == null || spread.isEmpty()
                 ? UnaryOperator.identity()
-                : new DefaultSpreads(spread);
+                : new DefaultSpreads(spread, siblings);
     }
 
-    private List<Filter> filters(SchedulerConfig.Profile config) {
+    private List<Filter> filters(SchedulerConfig.Profile config, Set<String> ignoredResources) {
         var enabled = config.plugins().filters();
         var filters = new ArrayList<Filter>();
         for (Filter filter : StandardPlugins.filters(volumes, limits, devices)) {
@@ -103,7 +113,7 @@ final class Profiles {
             if (enabled.contains(name)) {
                 filters.add(
                         filter instanceof NodeResourcesFit
-                                ? new NodeResourcesFit(config.args().ignoredResources())
+                                ? new NodeResourcesFit(ignoredResources)
                                 : filter);
             }
         }

@@ -8,6 +8,7 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.trace.PodTrace;
 import dev.kaptan.scheduler.config.ExtenderSettings;
 import dev.kaptan.scheduler.device.MirroredDevices;
+import dev.kaptan.scheduler.framework.SiblingLookup;
 import dev.kaptan.scheduler.loop.Binder;
 import dev.kaptan.scheduler.loop.Ports;
 import dev.kaptan.scheduler.loop.Scheduler;
@@ -29,6 +30,7 @@ import dev.kaptan.scheduler.wire.ExtenderCalls;
 import dev.kaptan.scheduler.wire.Feed;
 import dev.kaptan.scheduler.wire.HttpExtender;
 import dev.kaptan.scheduler.wire.MirroredBudgets;
+import dev.kaptan.scheduler.wire.MirroredSiblings;
 import dev.kaptan.scheduler.wire.TracedBinder;
 import dev.kaptan.service.SteadyClock;
 import dev.kaptan.service.concurrent.WaitingThreads;
@@ -95,12 +97,16 @@ public final class SchedulerProcess implements AutoCloseable {
         var devices = new MirroredDevices(informers);
         var config = settings.config();
         var extenders = extenders(config.extenders());
+        // Four more mirrors, which most clusters do not need.
+        var siblings =
+                config.listsDefaultSpreads() ? new MirroredSiblings(informers) : SiblingLookup.NONE;
         var profiles =
                 new Profiles(
                                 volumes,
                                 new MirroredLimits(informers),
                                 devices,
                                 new MirroredBudgets(informers),
+                                siblings,
                                 extenders)
                         .of(config);
         return new Scheduler(

@@ -70,4 +70,30 @@ record ExtenderAnswer(@Nullable Object body) {
         }
         return scores;
     }
+
+    /**
+     * What an extender wants of one Node.
+     *
+     * @param breaking how many of the Pods break a PodDisruptionBudget
+     */
+    record Victims(List<String> uids, int breaking) {}
+
+    /** From {@code NodeNameToMetaVictims}, by the names of Nodes. */
+    Map<String, Victims> victims() {
+        var victims = new HashMap<String, Victims>();
+        if (fields(body).get("NodeNameToMetaVictims") instanceof Map<?, ?> map) {
+            map.forEach((node, each) -> victims.put(String.valueOf(node), victims(fields(each))));
+        }
+        return victims;
+    }
+
+    private static Victims victims(Map<String, Object> entry) {
+        List<?> pods = entry.get("Pods") instanceof List<?> list ? list : List.of();
+        return new Victims(
+                pods.stream()
+                        .map(pod -> String.valueOf(fields(pod).get("UID")))
+                        .distinct()
+                        .toList(),
+                entry.get("NumPDBViolations") instanceof Number broken ? broken.intValue() : 0);
+    }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.scheduler.wire;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.scheduler.config.ExtenderSettings;
 import dev.kaptan.scheduler.framework.Extender;
+import dev.kaptan.scheduler.framework.Preemption.Outcome.Evict;
 import dev.kaptan.scheduler.framework.Score;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
@@ -15,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Asks an extender over HTTP, in upstream's messages ({@code extender/v1}). */
 public final class HttpExtender implements Extender {
@@ -104,13 +107,75 @@ public final class HttpExtender implements Extender {
         }
     }
 
-    private Map<String, Object> question(PodInfo pod, List<NodeInfo> feasible) {
+    @Override
+    public List<Evict> evictions(
+            PodInfo pod, List<Evict> candidates, Map<String, NodeInfo> byName) {
+        if (settings.preemptVerb().isEmpty()) {
+            return candidates;
+        }
+        try {
+            var wanted = calls.ask(settings.preemptVerb(), preemption(pod, candidates)).victims();
+            var accepted = new ArrayList<Evict>();
+            for (Evict candidate : candidates) {
+                var victims = wanted.get(candidate.nodeName());
+                var node = byName.get(candidate.nodeName());
+                if (victims != null && node != null) {
+                    accepted.add(eviction(node, victims));
+                }
+            }
+            return accepted;
+        } catch (ExtenderFailure failure) {
+            if (!settings.ignorable()) {
+                throw failure;
+            }
+            LOG.warn("{} preempts without an extender: {}", pod.name(), failure.getMessage());
+            return candidates;
+        }
+    }
+
+    /** An extender may name other Pods of the Node than the scheduler did, as upstream. */
+    private Evict eviction(NodeInfo node, ExtenderAnswer.Victims wanted) {
+        var victims =
+                node.pods().stream().filter(pod -> wanted.uids().contains(pod.uid())).toList();
+        if (victims.isEmpty() || victims.size() < wanted.uids().size()) {
+            throw new ExtenderFailure(
+                    "the extender %s must name Pods of node %s as victims, but names %s"
+                            .formatted(settings.urlPrefix(), node.name(), wanted.uids()));
+        }
+        return new Evict(node.name(), victims, wanted.breaking());
+    }
+
+    private Map<String, Object> preemption(PodInfo pod, List<Evict> candidates) {
+        var byNode = new HashMap<String, Object>();
+        for (Evict each : candidates) {
+            var victims =
+                    each.victims().stream().map(this::victim).filter(Objects::nonNull).toList();
+            byNode.put(
+                    each.nodeName(), Map.of("Pods", victims, "NumPDBViolations", each.breaking()));
+        }
+        var question = about(pod);
+        question.put(settings.knowsNodes() ? "NodeNameToMetaVictims" : "NodeNameToVictims", byNode);
+        return question;
+    }
+
+    private @Nullable Object victim(PodInfo pod) {
+        return settings.knowsNodes()
+                ? Map.of("UID", pod.uid())
+                : pods.get(pod.name().namespace(), pod.name().name());
+    }
+
+    private Map<String, Object> about(PodInfo pod) {
         var question = new HashMap<String, Object>();
         Pod asked = pods.get(pod.name().namespace(), pod.name().name());
         if (asked == null) {
             throw new ExtenderFailure("the Pod is gone");
         }
         question.put("Pod", asked);
+        return question;
+    }
+
+    private Map<String, Object> question(PodInfo pod, List<NodeInfo> feasible) {
+        var question = about(pod);
         if (settings.knowsNodes()) {
             question.put("NodeNames", feasible.stream().map(NodeInfo::name).toList());
         } else {

@@ -76,12 +76,14 @@ class SchedulerConfigTest {
                                 """
                                 extenders: [{urlPrefix: 'http://127.0.0.1:9/x/', filterVerb: filter,
                                 prioritizeVerb: prioritize, weight: 2, httpTimeout: 300ms,
+                                preemptVerb: preempt,
                                 nodeCacheCapable: true, ignorable: true, managedResources: [{name:
                                 example.com/lamp, ignoredByScheduler: true}]}]
                                 """)
                         .extenders()
                         .getFirst();
         assertThat(extender.urlPrefix()).isEqualTo("http://127.0.0.1:9/x");
+        assertThat(extender.preemptVerb()).isEqualTo("preempt");
         assertThat(extender.timeout()).isEqualTo(Duration.ofMillis(300));
         assertThat(extender.managedResources()).containsExactly("example.com/lamp");
     }

@@ -10,9 +10,14 @@ import dev.kaptan.scheduler.device.DeviceLookup;
 import dev.kaptan.scheduler.framework.BudgetLookup;
 import dev.kaptan.scheduler.framework.Decision;
 import dev.kaptan.scheduler.framework.Extender;
+import dev.kaptan.scheduler.framework.Preemption.Outcome.Evict;
+import dev.kaptan.scheduler.framework.Preemption.Outcome.Futile;
 import dev.kaptan.scheduler.framework.Profile;
 import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.PodDemand;
 import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.Requirement;
+import dev.kaptan.scheduler.model.Resources;
 import dev.kaptan.scheduler.volume.DriverLimits;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 
@@ -26,9 +31,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Where Pods go by what a file says: of two Nodes, "full" is half taken and "empty" is not. */
 class ProfilesTest {
+    private static final Requirement WEB =
+            new Requirement("app", Requirement.Operator.IN, Set.of("web"));
+
     @TempDir Path directory;
     private final ClusterState cluster = new ClusterState();
 
@@ -40,17 +49,21 @@ class ProfilesTest {
     }
 
     private Profile profile(String fields, Extender... extenders) throws IOException {
+        return configured("profiles: [{%s}]".formatted(fields), extenders);
+    }
+
+    private Profile configured(String fields, Extender... extenders) throws IOException {
         var file =
                 Files.writeString(
                         directory.resolve("config.yaml"),
                         "{apiVersion: kubescheduler.config.k8s.io/v1, kind:"
-                                + " KubeSchedulerConfiguration, profiles: [{%s}]}"
-                                        .formatted(fields));
+                                + " KubeSchedulerConfiguration, %s}".formatted(fields));
         return new Profiles(
                         VolumeLookup.NONE,
                         DriverLimits.NONE,
                         DeviceLookup.NONE,
                         BudgetLookup.NONE,
+                        pod -> pod.owner() == null ? List.of() : List.of(WEB),
                         List.of(extenders))
                 .of(SchedulerConfig.read(file))
                 .values()
@@ -124,8 +137,10 @@ class ProfilesTest {
                         defaultConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable:
                         DoNotSchedule}]}}]
                         """);
-        var next = Pods.owner(Pods.labels(Pods.pod("two"), Map.of("app", "web")), "owner");
+        var next =
+                Pods.owner(Pods.labels(Pods.pod("two"), Map.of("app", "web", "own", "2")), "owner");
         assertThat(place(profile, next)).isEqualTo("b");
+        assertThat(profile.defaults().apply(small())).as("without siblings").isEqualTo(small());
     }
 
     /** Refuses one Node, and likes another. */
@@ -148,6 +163,12 @@ class ProfilesTest {
                     .mapToLong(node -> node.name().equals(liked) ? 1000 : 0)
                     .toArray();
         }
+
+        @Override
+        public List<Evict> evictions(
+                PodInfo pod, List<Evict> candidates, Map<String, NodeInfo> nodes) {
+            return candidates.stream().filter(each -> !each.nodeName().equals(refused)).toList();
+        }
     }
 
     @Test
@@ -157,5 +178,39 @@ class ProfilesTest {
         var both = profile("", new Opinion("empty", ""), new Opinion("full", ""));
         assertThat(place(both, small())).isEqualTo("0/2 nodes are available: 2 no lamp.");
         assertThat(place(both, Pods.pod("other"))).as("none of theirs").isEqualTo("empty");
+    }
+
+    @Test
+    void extendersHaveASayInPreemption() throws IOException {
+        cluster.podBound(
+                Pods.priority(Pods.asking(Pods.pod("dear"), 500, 500), 5).boundTo("empty"));
+        assertThat(preempt(profile(""))).isEqualTo("full");
+        assertThat(preempt(profile("", new Opinion("full", "")))).isEqualTo("empty");
+        assertThat(preempt(profile("", new Opinion("full", ""), new Opinion("empty", ""))))
+                .isEqualTo("preemption: no candidate node for preemption");
+    }
+
+    private String preempt(Profile profile) {
+        var pod = Pods.priority(Pods.asking(small(), 1000, 1000), 10);
+        var snapshot = cluster.snapshotFor(pod);
+        var nowhere = (Decision.Nowhere) profile.placement().decide(pod, snapshot);
+        return switch (profile.preemption().plan(pod, snapshot, nowhere.diagnosis())) {
+            case Evict evict -> evict.nodeName();
+            case Futile futile -> futile.message();
+        };
+    }
+
+    @Test
+    void leavesAResourceToTheExtenderThatAsksForThat() throws IOException {
+        var lamp = new Resources(0, 0, 0, Map.of("example.com/lamp", 1L));
+        var pod = Pods.demand(Pods.pod("lit"), new PodDemand(lamp, 0, 0, List.of(), List.of()));
+        var extender =
+                """
+                extenders: [{urlPrefix: 'http://127.0.0.1:9', managedResources:
+                [{name: example.com/lamp, ignoredByScheduler: %s}]}]
+                """;
+        assertThat(place(configured(extender.formatted(false)), pod))
+                .contains("Insufficient example.com/lamp");
+        assertThat(place(configured(extender.formatted(true)), pod)).isIn("full", "empty");
     }
 }

@@ -9,6 +9,7 @@ import dev.kaptan.scheduler.Nodes;
 import dev.kaptan.scheduler.Pods;
 import dev.kaptan.scheduler.config.ExtenderSettings;
 import dev.kaptan.scheduler.framework.Extender.ExtenderFailure;
+import dev.kaptan.scheduler.framework.Preemption.Outcome.Evict;
 import dev.kaptan.scheduler.model.NodeInfo;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -87,10 +88,12 @@ class HttpExtenderTest {
                         url,
                         "filter",
                         "prioritize",
+                        "preempt",
                         "bind",
                         3,
                         timeout,
                         knowsNodes,
+                        Set.of(),
                         Set.of(),
                         ignorable,
                         null);
@@ -130,6 +133,41 @@ class HttpExtenderTest {
         assertThat(extender(url(), true, false).rate(Pods.pod("x"), NODES)).containsExactly(0, 300);
         server.answer("POST /prioritize", 500, "");
         assertThat(extender(url(), true, false).rate(Pods.pod("x"), NODES)).isNull();
+    }
+
+    /** The scheduler would evict "one" from "a", where "two" runs as well, or "three" from "b". */
+    private List<Evict> evictions(boolean knowsNodes, boolean ignorable, String answer) {
+        server.answer("POST /preempt", 200, "{\"NodeNameToMetaVictims\": %s}".formatted(answer));
+        var a = NODES.getFirst().with(Pods.pod("one")).with(Pods.pod("two"));
+        var b = NODES.getLast().with(Pods.pod("three"));
+        var candidates =
+                List.of(
+                        new Evict("a", List.of(Pods.pod("one")), 0),
+                        new Evict("b", List.of(Pods.pod("three")), 1));
+        return extender(url(), knowsNodes, ignorable)
+                .evictions(Pods.pod("x"), candidates, Map.of("a", a, "b", b));
+    }
+
+    @Test
+    void choosesNodesAndVictimsOfAPreemption() {
+        var answer = "{\"a\": {\"Pods\": [{\"UID\": \"uid-two\"}], \"NumPDBViolations\": 1}}";
+        assertThat(evictions(true, false, answer))
+                .containsExactly(new Evict("a", List.of(Pods.pod("two")), 1));
+        assertThat(server.asked.getLast())
+                .contains("\"NodeNameToMetaVictims\":{", "[{\"UID\":\"uid-three\"}]", "\"Pod\":{");
+        assertThat(evictions(false, false, "null")).isEmpty();
+        assertThat(server.asked.getLast())
+                .contains("\"NodeNameToVictims\":{")
+                .doesNotContain("UID");
+    }
+
+    @Test
+    void evictsNoPodOfAnotherNodeForAnExtender() {
+        var answer = "{\"a\": {\"Pods\": [{\"UID\": \"uid-three\"}]}}";
+        assertThatThrownBy(() -> evictions(true, false, answer))
+                .isInstanceOf(ExtenderFailure.class)
+                .hasMessageContaining("must name Pods of node a");
+        assertThat(evictions(true, true, answer)).as("without the extender").hasSize(2);
     }
 
     @Test
