@@ -129,7 +129,16 @@ public final class PodSteps {
 
     /** Makes volumes and devices that are missing. */
     private void prepare(Pod pod) {
-        tellOfVolumes(pod, volumes::prepare);
+        try {
+            tellOfVolumes(pod, volumes::prepare);
+        } catch (UncheckedIOException refused) {
+            events.warning(
+                    pod,
+                    null,
+                    "Failed",
+                    "error making pod data directories: " + refused.getMessage());
+            throw refused;
+        }
         devices.prepare(pod);
     }
 
@@ -212,14 +221,19 @@ public final class PodSteps {
             return;
         }
         noteRestart(observed, name, memory);
-        for (var omission : files.write(pod, SandboxSpecs.hostname(pod), sandbox.ip())) {
-            events.warning(pod, null, "DNSConfigForming", omission);
-        }
         try {
+            for (var omission : files.write(pod, SandboxSpecs.hostname(pod), sandbox.ip())) {
+                events.warning(pod, null, "DNSConfigForming", omission);
+            }
             starts.start(pod, container, start, sandbox, target(pod, name, observed));
             memory.started(name);
         } catch (StartException e) {
             memory.failed(name, e, clock.instant());
+        } catch (UncheckedIOException refused) { // as on a full disk
+            var why = String.valueOf(refused.getMessage());
+            events.warning(pod, name, "Failed", "Error: " + why);
+            memory.failed(
+                    name, new StartException("CreateContainerConfigError", why), clock.instant());
         }
     }
 
