@@ -206,11 +206,15 @@ public final class AutoscalerController implements ControlLoop {
                     autoscaler.getSpec().getScaleTargetRef(),
                     scale);
         } catch (RuntimeException failure) {
-            context.events()
-                    .warning(
-                            autoscaler,
-                            "FailedRescale",
-                            text + "; error: " + FailureMessage.of(failure));
+            var why = FailureMessage.of(failure);
+            unscalable(
+                    autoscaler,
+                    new Decision.Condition(
+                            "AbleToScale",
+                            false,
+                            "FailedUpdateScale",
+                            "the HPA controller was unable to update the target scale: " + why),
+                    new Decision.Warning("FailedRescale", text + "; error: " + why));
             throw failure;
         }
         context.events().normal(autoscaler, "SuccessfulRescale", text);

@@ -124,6 +124,20 @@ class AutoscalerControllerTest {
     }
 
     @Test
+    void aRefusedChangeOfTheSizeStandsInAConditionUntilOneSucceeds() {
+        cluster.failNext("PUT", "/apis/apps/v1/namespaces/default/deployments/web/scale", 403);
+        autoscaled("web", "app: web", 1);
+        cluster.eventually(
+                "the refusal, while no time passes",
+                () -> conditions("web"),
+                all -> all.stream().anyMatch(each -> each.startsWith("FailedUpdateScale: ")));
+        assertThat(replicas("web")).isOne();
+
+        awaitCondition("web", "ReadyForNewScale");
+        assertThat(replicas("web")).isEqualTo(2);
+    }
+
+    @Test
     void aClockThatJumpsAnHourChangesNothingOfTheFiveMinutesBeforeAWorkloadShrinks() {
         autoscaled("web", "app: web", 10);
         cluster.eventually("a first look", () -> conditions("web"), all -> !all.isEmpty());

@@ -120,6 +120,11 @@ public final class SimulatedCluster implements AutoCloseable {
         return server.requests();
     }
 
+    /** Has the server refuse the next such request. */
+    public void failNext(String method, String path, int code) {
+        server.failNext(method, path, code);
+    }
+
     /** Creates the objects of a manifest. */
     public void apply(String yaml) {
         client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
