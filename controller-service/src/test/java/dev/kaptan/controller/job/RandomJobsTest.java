@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-/** Hundreds of Jobs whose Pods succeed, fail, are evicted and deleted at random. */
+/** Thousands of Jobs whose Pods succeed, fail, are evicted and deleted at random. */
 class RandomJobsTest {
-    private static final int JOBS = 500;
+    private static final int JOBS = 2000;
 
     @Test
     void everyJobEndsCountsEachPodOnceAndLeavesNothingToDo() throws InterruptedException {
