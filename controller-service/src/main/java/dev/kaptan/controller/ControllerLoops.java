@@ -11,6 +11,7 @@ import dev.kaptan.controller.defaults.DnsService;
 import dev.kaptan.controller.defaults.NamespaceDefaultsController;
 import dev.kaptan.controller.deployment.DeploymentController;
 import dev.kaptan.controller.disruption.DisruptionController;
+import dev.kaptan.controller.disruption.StaleDisruptionController;
 import dev.kaptan.controller.endpoints.EndpointsController;
 import dev.kaptan.controller.endpointslice.EndpointSliceController;
 import dev.kaptan.controller.endpointslice.EndpointsMirrorController;
@@ -72,6 +73,7 @@ final class ControllerLoops implements LoopFactory {
         loops.add(new DaemonSetController(context));
         loops.add(new CronJobController(context));
         loops.add(new DisruptionController(context));
+        loops.add(new StaleDisruptionController(context));
         loops.add(new EndpointSliceController(context));
         loops.add(new EndpointsController(context));
         loops.add(new EndpointsMirrorController(context));

@@ -12,6 +12,9 @@ import java.util.ArrayList;
 
 /** Tells in a Pod's conditions that the cluster, and not its program, ends it (KEP-3329). */
 public final class DisruptionTarget {
+    /** The type of the condition. */
+    public static final String TYPE = "DisruptionTarget";
+
     private DisruptionTarget() {}
 
     /** Writes the condition. */
@@ -26,9 +29,20 @@ public final class DisruptionTarget {
         client.resource(with(pod, condition(reason, message, now), "Failed")).patchStatus();
     }
 
+    /** Sets the condition to False, unless the Pod has changed since it was read. */
+    public static void reset(KubernetesClient client, Pod pod, String now) {
+        var condition =
+                new PodConditionBuilder()
+                        .withType(TYPE)
+                        .withStatus("False")
+                        .withLastTransitionTime(now)
+                        .build();
+        client.resource(with(pod, condition, null)).updateStatus();
+    }
+
     private static PodCondition condition(String reason, String message, String now) {
         return new PodConditionBuilder()
-                .withType("DisruptionTarget")
+                .withType(TYPE)
                 .withStatus("True")
                 .withReason(reason)
                 .withMessage(message)

@@ -1,0 +1,82 @@
+package dev.kaptan.controller.disruption;
+
+import dev.kaptan.client.cache.Handler;
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.meta.Times;
+import dev.kaptan.client.work.Controller;
+import dev.kaptan.client.work.Outcome;
+import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.pods.DisruptionTarget;
+import dev.kaptan.controller.pods.PodState;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+
+/**
+ * Resets the condition {@code DisruptionTarget} of a Pod whose deletion never followed (KEP-3329).
+ * Otherwise the failure policy of a Job would take a later failure of the Pod for a disruption.
+ */
+public final class StaleDisruptionController implements ControlLoop {
+
+    /** Upstream's {@code stalePodDisruptionTimeout}. */
+    private static final Duration STALE_AFTER = Duration.ofMinutes(2);
+
+    private final ControllerContext context;
+    private final Informer<Pod> pods;
+    private final Controller<ObjectKey> controller;
+
+    public StaleDisruptionController(ControllerContext shared) {
+        context = shared.of("disruption-controller", "controllermanager");
+        controller = context.controllers().controller("stale_pod_disruption", 1, this::reconcile);
+        pods = context.informers().of(Pod.class);
+        pods.handle(Handler.onAny(this::changed));
+    }
+
+    @Override
+    public void start() {
+        controller.start();
+    }
+
+    @Override
+    public void close() {
+        controller.close();
+    }
+
+    private void changed(Pod pod) {
+        if (announced(pod) != null) {
+            controller.queue().add(ObjectKey.of(pod));
+        }
+    }
+
+    private Outcome reconcile(ObjectKey key) {
+        var pod = pods.store().get(key);
+        var condition = pod == null ? null : announced(pod);
+        if (pod == null || condition == null) {
+            return Outcome.done();
+        }
+        var now = context.clock().instant();
+        var since = Times.parse(condition.getLastTransitionTime());
+        if (since != null && now.isBefore(since.plus(STALE_AFTER))) {
+            return Outcome.again(Duration.between(now, since.plus(STALE_AFTER)));
+        }
+        DisruptionTarget.reset(context.client(), pod, Times.seconds(now));
+        return Outcome.done();
+    }
+
+    /** The condition of a Pod that goes on. A node ends Pods without deleting them. */
+    private static @Nullable PodCondition announced(Pod pod) {
+        var condition = PodState.condition(pod, DisruptionTarget.TYPE);
+        return condition != null
+                        && "True".equals(condition.getStatus())
+                        && !"TerminationByKubelet".equals(condition.getReason())
+                        && PodState.active(pod)
+                ? condition
+                : null;
+    }
+}
