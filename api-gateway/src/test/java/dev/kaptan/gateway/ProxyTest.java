@@ -14,9 +14,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,6 +38,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPOutputStream;
 
 /** Requests through the gateway to a server that the test plays. */
 class ProxyTest {
@@ -194,6 +199,57 @@ class ProxyTest {
                         write(out, "HTTP/1.1 302 Found\r\nLocation: https://else.where/\r\n\r\n"));
         answer = gateway.get(gateway.admin(), PROXY + "/out");
         assertThat(answer.headers().firstValue("Location")).contains("https://else.where/");
+    }
+
+    /** Upstream's conformance test "should proxy through a service and a pod" expects this. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsTheLinksOfAPageWithinTheProxy(boolean compressed) throws Exception {
+        var page = new ByteArrayOutputStream();
+        try (var text = compressed ? new GZIPOutputStream(page) : page) {
+            write(text, "<a href=\"/rewriteme\">test</a>");
+        }
+        servePage("text/html; charset=utf-8", compressed ? "gzip" : "identity", page.toByteArray());
+
+        var answer = gateway.get(gateway.admin(), PROXY + "/page");
+
+        assertThat(answer.body()).isEqualTo("<a href=\"" + PROXY + "/rewriteme\">test</a>");
+        assertThat(answer.headers().firstValue("Content-Encoding")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"text/plain, identity", "text/html, br"})
+    void changesNothingThatItCannotReadAsAPage(String type, String encoding) throws Exception {
+        servePage(type, encoding, "<a href=/b>".getBytes(ISO_8859_1));
+
+        var answer = gateway.get(gateway.admin(), PROXY + "/page");
+
+        assertThat(answer.body()).isEqualTo("<a href=/b>");
+        assertThat(answer.headers().firstValue("Content-Encoding")).contains(encoding);
+    }
+
+    @Test
+    void passesOnTheHeadOfACompressedPage() throws Exception {
+        servePage("text/html", "gzip", new byte[0]);
+        var request = gateway.request(PROXY + "/page").HEAD().build();
+
+        assertThat(gateway.admin().send(request, BodyHandlers.ofString()).statusCode())
+                .isEqualTo(200);
+    }
+
+    private void servePage(String type, String encoding, byte[] body) {
+        String head =
+                "HTTP/1.1 200 OK\r\n"
+                        + "Content-Type: %s\r\n"
+                        + "Content-Encoding: %s\r\n"
+                        + "Content-Length: %d\r\n\r\n";
+        serve(
+                "/page",
+                (in, out) ->
+                        write(
+                                out,
+                                head.formatted(type, encoding, body.length)
+                                        + new String(body, ISO_8859_1)));
     }
 
     @Test

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /** Passes requests on to extension servers, which trust this server's word on who the user is. */
 public final class ExtensionConnector implements ApiHandler.Extensions {
@@ -39,7 +38,7 @@ public final class ExtensionConnector implements ApiHandler.Extensions {
                     request.getMethod(),
                     query == null ? path : path + "?" + query,
                     headers(server, user, upgrade, request));
-            exchange.carry(connection, upgrade, UnaryOperator.identity(), request, response);
+            exchange.carry(connection, upgrade, null, request, response);
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;

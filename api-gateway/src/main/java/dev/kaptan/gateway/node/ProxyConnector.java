@@ -53,7 +53,7 @@ public final class ProxyConnector implements ApiHandler.Proxies {
                                     target.host(),
                                     Objects.requireNonNullElse(request.getHeader("Host"), "-")));
             send(node, target, upgrade, links, request);
-            exchange.carry(node, upgrade, links::rewrite, request, response);
+            exchange.carry(node, upgrade, links, request, response);
         } catch (IOException | RuntimeException e) {
             node.close();
             throw e;

@@ -9,9 +9,10 @@ import dev.kaptan.service.proxy.ServerAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.util.Locale;
-import java.util.function.UnaryOperator;
 
 /**
  * Carries the body of a request to another server, which has its head already, and the answer back;
@@ -31,12 +32,12 @@ record ProxyExchange(LongRunning longRunning) {
     }
 
     /**
-     * @param links rewrites the answer's Location
+     * @param links rewrites the answer's Location and the links of a page; null where they stay
      */
     void carry(
             NodeConnection node,
             String upgrade,
-            UnaryOperator<String> links,
+            @Nullable ProxyLinks links,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
@@ -49,7 +50,7 @@ record ProxyExchange(LongRunning longRunning) {
 
     private void exchange(
             NodeConnection node,
-            UnaryOperator<String> links,
+            @Nullable ProxyLinks links,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
@@ -70,20 +71,28 @@ record ProxyExchange(LongRunning longRunning) {
     }
 
     private static void write(
-            ServerAnswer answer, UnaryOperator<String> links, HttpServletResponse response)
+            ServerAnswer answer, @Nullable ProxyLinks links, HttpServletResponse response)
             throws IOException {
         response.setStatus(answer.code());
+        boolean page = links != null && ProxiedPage.isOne(answer);
         for (var header : answer.passedOn()) {
-            boolean location = header.getKey().equalsIgnoreCase("Location");
-            response.addHeader(
-                    header.getKey(), location ? links.apply(header.getValue()) : header.getValue());
+            String name = header.getKey();
+            if (links != null && name.equalsIgnoreCase("Location")) {
+                response.addHeader(name, links.rewrite(header.getValue()));
+            } else if (!page || ProxiedPage.keeps(name)) {
+                response.addHeader(name, header.getValue());
+            }
         }
-        AnswerBody.copy(answer.body(), response);
+        if (links != null && page) {
+            ProxiedPage.copy(answer, links, response);
+        } else {
+            AnswerBody.copy(answer.body(), response);
+        }
     }
 
     private void tunnel(
             NodeConnection node,
-            UnaryOperator<String> links,
+            @Nullable ProxyLinks links,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {

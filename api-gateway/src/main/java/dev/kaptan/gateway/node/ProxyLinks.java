@@ -18,6 +18,9 @@ record ProxyLinks(String prefix, Set<String> hosts) {
     }
 
     String rewrite(String link) {
+        if (link.startsWith("/") && !link.startsWith("//")) {
+            return within(link); // browsers take more than URI does
+        }
         URI uri;
         try {
             uri = new URI(link);
@@ -29,16 +32,22 @@ record ProxyLinks(String prefix, Set<String> hosts) {
         if (path == null || !path.startsWith("/") || elsewhere) {
             return link;
         }
-        var rewritten =
-                new StringBuilder(
-                                path.startsWith(prefix + "/") || path.equals(prefix) ? "" : prefix)
-                        .append(path);
+        var rewritten = new StringBuilder(path);
         if (uri.getRawQuery() != null) {
             rewritten.append('?').append(uri.getRawQuery());
         }
         if (uri.getRawFragment() != null) {
             rewritten.append('#').append(uri.getRawFragment());
         }
-        return rewritten.toString();
+        return within(rewritten.toString());
+    }
+
+    /** A server that knows the prefix may have put it there already. */
+    private String within(String link) {
+        boolean prefixed =
+                link.startsWith(prefix)
+                        && (link.length() == prefix.length()
+                                || "/?#".indexOf(link.charAt(prefix.length())) >= 0);
+        return prefixed ? link : prefix + link;
     }
 }
