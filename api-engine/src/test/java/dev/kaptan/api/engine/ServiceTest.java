@@ -3,6 +3,7 @@ package dev.kaptan.api.engine;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.model.json.Json;
 
@@ -160,6 +161,19 @@ class ServiceTest {
         var any = cluster.post(SERVICES, body.formatted("b", "")).path("spec");
         assertThat(any.path("ipFamilies")).hasToString("[\"IPv4\",\"IPv6\"]");
         assertThat(any.path("ipFamilyPolicy").asString()).isEqualTo("RequireDualStack");
+    }
+
+    @Test
+    void refusesServicesThatInsistOnIpv6() {
+        assertThatThrownBy(() -> ip("a", "\"ipFamilyPolicy\":\"RequireDualStack\","))
+                .hasMessageEndingWith(
+                        "\"RequireDualStack\": this cluster is not configured for dual-stack"
+                                + " services");
+        assertThatThrownBy(() -> ip("a", "\"ipFamilies\":[\"IPv6\"],"))
+                .hasMessageEndingWith(
+                        "spec.ipFamilies[0]: Invalid value: \"IPv6\": not configured on this"
+                                + " cluster");
+        assertThat(ip("a", "\"ipFamilyPolicy\":\"PreferDualStack\",")).startsWith("10.96.");
     }
 
     @Test

@@ -90,6 +90,7 @@ public final class ServiceAllocator implements Allocator {
         var taken = new Taken(Holdings.owner(service), Holdings.of(old), request.dryRun());
         request.reserve(taken);
         ObjectNode spec = Json.ensureObject(service, "spec");
+        AddressFamilies.require(spec, request);
         allocateAddress(spec, taken, request);
         allocatePorts(spec, taken, request);
         allocateHealthCheck(spec, taken, request);
