@@ -320,9 +320,9 @@ final class Engine implements ApiServer {
             AdmissionChain admission,
             ResponseEncoder encoder) {
         return new Subresources(
-                new ScaleSubresource(resources, pipeline, encoder),
-                new BindingSubresource(resources, pipeline, config.clock()),
-                new EvictionSubresource(resources, deletion, config.clock()),
+                new ScaleSubresource(resources, pipeline, encoder, config.clock()),
+                new BindingSubresource(resources, admission, pipeline, config.clock()),
+                new EvictionSubresource(resources, admission, deletion, config.clock()),
                 new FinalizeSubresource(pipeline, encoder),
                 new TokenSubresource(resources, tokens, admission, config.clock(), config.random()),
                 new Connections(admission),

@@ -64,6 +64,37 @@ class ApplyTest {
     }
 
     @Test
+    void takesManagedFieldsThatAreNull() {
+        var answer =
+                cluster.send(apply(MAPS + "a", "one", map("a, managedFields: null", "x: '1'")));
+
+        assertThat(managers(tree(answer))).containsExactly("one Apply");
+    }
+
+    private static String scale(int replicas) {
+        return "{apiVersion: autoscaling/v1, kind: Scale, metadata: {name: web}, spec: {replicas: %d}}"
+                .formatted(replicas);
+    }
+
+    @Test
+    void appliesAScaleToTheReplicasOfItsObject() {
+        String scale = DEPLOYMENTS + "web/scale";
+        assertThat(cluster.failure(apply(scale, "scaler", scale(3))).code()).isEqualTo(404);
+        cluster.send(apply(DEPLOYMENTS + "web", "owner", deployment("replicas: 2")));
+
+        assertThat(cluster.failure(apply(scale, "scaler", scale(0))))
+                .hasMessage(
+                        "Apply failed with 1 conflict: conflict with \"owner\": .spec.replicas");
+        ObjectNode answer = tree(cluster.send(apply(scale, "scaler&force=true", scale(0))));
+
+        assertThat(Json.text(answer, "kind")).isEqualTo("Scale");
+        assertThat(Json.at(cluster.get(DEPLOYMENTS + "web"), "spec", "replicas").asInt(1)).isZero();
+        assertThat(cluster.failure(apply(DEPLOYMENTS + "web", "owner", deployment("replicas: 2"))))
+                .hasMessageEndingWith(
+                        "conflict with \"scaler\" with subresource \"scale\": .spec.replicas");
+    }
+
+    @Test
     void createsWhatIsNotThereAndKeepsWhatOthersAdded() {
         var created = cluster.send(apply(MAPS + "a", "one", map("a", "x: '1'")));
         assertThat(code(created)).isEqualTo(201);

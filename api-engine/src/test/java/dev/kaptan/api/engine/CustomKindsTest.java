@@ -101,6 +101,10 @@ class CustomKindsTest {
         assertThat(generation(status)).isEqualTo(1);
         ObjectNode scale = cluster.get(TABS + "/a/scale");
         assertThat(Json.text(scale, "status", "selector")).isEqualTo("app=a");
+        // Unlike the object, its Scale may be replaced without a resourceVersion.
+        cluster.put(
+                TABS + "/a/scale",
+                Json.parse("{\"metadata\":{\"name\":\"a\"},\"spec\":{\"replicas\":5}}"));
         cluster.merge(TABS + "/a/scale", "{\"spec\":{\"replicas\":5}}");
         assertThat(Json.at(cluster.get(TABS + "/a"), "spec", "replicas").asInt()).isEqualTo(5);
     }

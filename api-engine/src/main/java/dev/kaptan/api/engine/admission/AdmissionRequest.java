@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.admission;
 import dev.kaptan.api.engine.auth.User;
 import dev.kaptan.api.engine.resource.Resource;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
 
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param subresource empty for the object itself
  * @param name empty where the server is to make one
  * @param object the object as it shall become, null for deletions; mutating plug-ins change it. Of
- *     a connection it is what the client says of it
+ *     a connection it is what the client says of it, and of some subresources it has {@link
+ *     #subresourceKind another kind}
  * @param old the object as it is, null for creations; never changed
  * @param options what the client says of the write ({@code CreateOptions} and others), with kind
  *     and version; never changed
@@ -62,6 +64,33 @@ public record AdmissionRequest(
         return subresource.isEmpty()
                 && resource.kind().group().equals(group)
                 && resource.kind().plural().equals(plural);
+    }
+
+    /**
+     * The subresource, where the objects are of its kind instead of the resource's: Scale, Binding,
+     * Eviction, TokenRequest or the options of a connection. Else null.
+     */
+    public @Nullable Subresource subresourceKind() {
+        Subresource own = subresource.isEmpty() ? null : resource.kind().subresource(subresource);
+        return own != null && (own.scale() != null || !own.kind().equals(resource.kind().kind()))
+                ? own
+                : null;
+    }
+
+    /** The same request with the objects that a subresource makes of these. */
+    public AdmissionRequest showing(ObjectNode shown, ObjectNode shownOld) {
+        return new AdmissionRequest(
+                operation,
+                resource,
+                subresource,
+                namespace,
+                name,
+                shown,
+                shownOld,
+                user,
+                dryRun,
+                options,
+                effects);
     }
 
     /** The object, for operations that have one. */

@@ -47,6 +47,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         switch (kind.group() + "/" + kind.plural()) {
             case "/nodes" -> ownNode(request, node);
             case "/pods" -> pod(request, node);
+            case "/bindings" -> throw request.forbidden("nodes cannot bind pods");
             case "/serviceaccounts" -> token(request, node);
             case "/persistentvolumeclaims" ->
                     require(

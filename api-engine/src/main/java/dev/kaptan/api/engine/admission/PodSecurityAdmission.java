@@ -54,7 +54,7 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest request) {
-        if (request.operation() == Operation.DELETE) {
+        if (request.operation() == Operation.DELETE || request.subresourceKind() != null) {
             return;
         }
         var kind = request.resource().kind();

@@ -37,7 +37,8 @@ final class PatchedObject {
         if (request.operation() == Operation.CONNECT) {
             return change(request.object(), patch);
         }
-        return ObjectChange.replace(patched(before, patch, version.kind()), subject, version);
+        return ObjectChange.replace(
+                patched(before, patch, subject.kind(version)), subject, version);
     }
 
     /** The options of a connection are no object of the resource. */

@@ -83,17 +83,12 @@ public final class RequestAttributes {
             Kind kind,
             AdmissionRequest request) {
         version(json, ofResource, kind).put("resource", kind.plural());
-        ObjectNode object = request.object();
-        Subresource own = kind.subresource(request.subresource());
-        if (own == null
-                || object == null
-                || own.kind().equals(kind.kind())
-                || !Json.text(object, "kind").equals(own.kind())) {
+        Subresource own = request.subresourceKind();
+        if (own == null) {
             version(json, ofKind, kind).put("kind", kind.kind());
             return;
         }
-        // Some subresources take a kind of their own, such as PodExecOptions and TokenRequest.
-        String apiVersion = Json.text(object, "apiVersion");
+        String apiVersion = Json.text(request.requireObject(), "apiVersion");
         int slash = apiVersion.indexOf('/');
         json.putObject(ofKind)
                 .put("group", slash < 0 ? "" : apiVersion.substring(0, slash))

@@ -7,6 +7,8 @@ import dev.kaptan.api.engine.resource.Resources;
 import dev.kaptan.api.engine.resource.Stored;
 import dev.kaptan.api.model.apply.Versions.Versioned;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cel.schema.JsonValues;
 import dev.kaptan.cel.value.Null;
@@ -20,6 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A write as rules, selectors and conditions look at it. What they need beside it is found when one
@@ -70,6 +73,16 @@ public final class Subject {
         return namespaceLabels;
     }
 
+    /** The kind of {@link #object} and {@link #old}. Not for connections: options have none. */
+    public Kind kind(Resource version) {
+        Subresource own = request.subresourceKind();
+        if (own == null) {
+            return version.kind();
+        }
+        String apiVersion = Json.text(request.requireObject(), "apiVersion");
+        return Objects.requireNonNull(resources.kinds().byApiVersion(apiVersion, own.kind()));
+    }
+
     /** The object in a version that {@link WriteMatcher} found; null for deletions. */
     public @Nullable ObjectNode object(Resource version) {
         return converted(request.object(), version);
@@ -81,7 +94,7 @@ public final class Subject {
     }
 
     private @Nullable ObjectNode converted(@Nullable ObjectNode object, Resource version) {
-        if (object == null || version == request.resource()) {
+        if (object == null || version == request.resource() || request.subresourceKind() != null) {
             return object;
         }
         Versioned found = version.convert(object, version.kind().apiVersion());

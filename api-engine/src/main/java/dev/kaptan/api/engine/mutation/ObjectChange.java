@@ -40,7 +40,7 @@ public final class ObjectChange {
         ObjectNode patched = served(made, request, version);
         keepSystemFields(patched, object);
         requirePlace(patched, request);
-        ObjectRules.applyDefaults(request.resource().kind(), patched);
+        ObjectRules.applyDefaults(subject.kind(request.resource()), patched);
         if (patched.equals(object)) {
             return false;
         }
@@ -52,7 +52,7 @@ public final class ObjectChange {
     private static ObjectNode served(
             ObjectNode patched, AdmissionRequest request, Resource version) {
         Resource wanted = request.resource();
-        if (wanted == version) {
+        if (wanted == version || request.subresourceKind() != null) {
             return patched;
         }
         Versioned converted = wanted.convert(patched, wanted.kind().apiVersion());

@@ -1,8 +1,6 @@
 package dev.kaptan.api.engine.policy;
 
-import dev.kaptan.api.engine.resource.Resource;
 import dev.kaptan.api.model.apply.UnownedMerge;
-import dev.kaptan.api.model.apply.Versions.Versioned;
 import dev.kaptan.api.model.decode.FieldValidation;
 import dev.kaptan.api.model.decode.ObjectDecoder;
 import dev.kaptan.api.model.kind.Kind;
@@ -17,7 +15,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
-import java.util.Objects;
 
 /** Carries out what the expression of a mutation made, in upstream's words where it fails. */
 final class MadePatch {
@@ -27,19 +24,17 @@ final class MadePatch {
     /**
      * Merges an {@code Object} as server-side apply does.
      *
-     * @param before in {@code version}; stays as it is
+     * @param before of {@code kind}; stays as it is
      * @throws CelException where it does not fit
      */
-    static ObjectNode applied(Object made, ObjectNode before, Resource version) {
+    static ObjectNode applied(Object made, ObjectNode before, Kind kind) {
         var config = (ObjectNode) JsonForm.of(made);
         requireTypes((MadeObject) made);
         config.set("apiVersion", before.path("apiVersion"));
         config.set("kind", before.path("kind"));
-        Versioned typed =
-                Objects.requireNonNull(version.convert(before, version.kind().apiVersion()));
         try {
-            ObjectNode merged = UnownedMerge.of(before, config, typed.schema());
-            return decoded(version.kind(), merged.deepCopy(), FieldValidation.IGNORE);
+            ObjectNode merged = UnownedMerge.of(before, config, kind.schema());
+            return decoded(kind, merged.deepCopy(), FieldValidation.IGNORE);
         } catch (IllegalArgumentException e) {
             throw new CelException("error applying patch: " + e.getMessage());
         }

@@ -9,6 +9,7 @@ import dev.kaptan.api.engine.mutation.Rounds;
 import dev.kaptan.api.engine.policy.BoundPolicies.Bound;
 import dev.kaptan.api.engine.policy.MutatingPolicy.Mutation;
 import dev.kaptan.api.engine.policy.Parameters.Parameter;
+import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cel.value.CelException;
 
@@ -114,10 +115,11 @@ final class MutationRun {
     private boolean change(Mutation mutation, Bound<MutatingPolicy> bound, Parameter parameter) {
         ObjectNode before = Objects.requireNonNull(subject.object(bound.version()));
         Object made = evaluate(mutation, computation(bound, parameter));
+        Kind kind = subject.kind(bound.version());
         ObjectNode after =
                 mutation.applied()
-                        ? MadePatch.applied(made, before, bound.version())
-                        : MadePatch.patched(made, before, bound.version().kind());
+                        ? MadePatch.applied(made, before, kind)
+                        : MadePatch.patched(made, before, kind);
         if (!ObjectChange.replace(after, subject, bound.version())) {
             return false;
         }

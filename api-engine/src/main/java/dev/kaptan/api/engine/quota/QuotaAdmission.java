@@ -61,13 +61,16 @@ public final class QuotaAdmission implements AdmissionPlugin {
         charge(request, counting, new Demand(request, evaluator, clock.instant()));
     }
 
-    /** Events are too many and too short-lived to be counted; upstream ignores them, too. */
+    /**
+     * Events are too many and too short-lived, and Bindings are not stored; upstream ignores both.
+     */
     private static boolean isCounted(AdmissionRequest request) {
         Kind kind = request.resource().kind();
         return request.operation() != Operation.DELETE
                 && !request.namespace().isEmpty()
                 && kind.namespaced()
                 && !kind.plural().equals("events")
+                && !request.isAbout("", "bindings")
                 && (request.subresource().isEmpty() || request.subresource().equals("resize"));
     }
 

@@ -19,6 +19,6 @@ final class Dotted {
     static void put(ObjectNode tree, String path, long value) {
         String[] names = path.split("\\.");
         String[] parents = Arrays.copyOf(names, names.length - 1);
-        Json.ensureObject(tree, parents).put(names[names.length - 1], value);
+        Json.ensureObject(tree, parents).set(names[names.length - 1], Json.number(value));
     }
 }

@@ -1,8 +1,6 @@
 package dev.kaptan.api.engine.subresource;
 
 import dev.kaptan.api.engine.admission.AdmissionChain;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.admission.Effects;
 import dev.kaptan.api.engine.object.Meta;
 import dev.kaptan.api.engine.object.Uids;
 import dev.kaptan.api.engine.output.OutputFormat;
@@ -17,6 +15,7 @@ import dev.kaptan.api.engine.token.TokenClaims;
 import dev.kaptan.api.engine.token.TokenClaims.Reference;
 import dev.kaptan.api.engine.write.Bodies;
 import dev.kaptan.api.engine.write.Target;
+import dev.kaptan.api.model.decode.ObjectDecoder.Decoded;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
@@ -43,7 +42,7 @@ public final class TokenSubresource {
     private final Resources resources;
     private final Kind requestKind;
     private final ServiceAccountTokens tokens;
-    private final AdmissionChain admission;
+    private final BodyAdmission admission;
     private final Clock clock;
     private final RandomGenerator random;
 
@@ -53,7 +52,7 @@ public final class TokenSubresource {
             AdmissionChain admission,
             Clock clock,
             RandomGenerator random) {
-        this.admission = admission;
+        this.admission = new BodyAdmission(admission);
         this.resources = resources;
         this.requestKind =
                 Objects.requireNonNull(
@@ -67,8 +66,11 @@ public final class TokenSubresource {
         OutputFormat format = OutputFormat.negotiateObject(request);
         var info = request.info();
         ObjectNode account = require(serviceAccounts, info.namespace(), info.name());
-        ObjectNode body = Bodies.object(requestKind, request).object();
-        List<String> warnings = admit(serviceAccounts, request, body);
+        Decoded decoded = Bodies.object(requestKind, request);
+        ObjectNode body = decoded.object();
+        Target target = Target.of(serviceAccounts, request);
+        complete(body);
+        List<String> warnings = admission.admit(target, decoded, this::complete);
         Instant now = clock.instant();
         TokenClaims claims = claims(account, body, now);
         ObjectNode answer = body.deepCopy();
@@ -76,13 +78,14 @@ public final class TokenSubresource {
         return ResponseEncoder.tree(201, answer, format, warnings);
     }
 
-    /** What admission warns of. */
-    private List<String> admit(Resource serviceAccounts, ApiRequest request, ObjectNode body) {
-        try (var effects = new Effects()) {
-            admission.validate(
-                    Target.of(serviceAccounts, request)
-                            .admission(Operation.CREATE, body, null, effects));
-            return effects.warnings();
+    /** Policies that bound the life or the audiences of tokens see the defaults, too. */
+    private void complete(ObjectNode body) {
+        ObjectNode spec = Json.ensureObject(body, "spec");
+        if (!spec.has("expirationSeconds")) {
+            spec.set("expirationSeconds", Json.number(USUAL_SECONDS));
+        }
+        if (spec.path("audiences").isEmpty()) {
+            spec.putArray("audiences").add(tokens.issuer());
         }
     }
 
@@ -109,7 +112,7 @@ public final class TokenSubresource {
         return new TokenClaims(
                 Uids.next(random),
                 tokens.issuer(),
-                audiences.isEmpty() ? List.of(tokens.issuer()) : audiences,
+                audiences,
                 now,
                 now.plusSeconds(seconds(body)),
                 Meta.namespace(account),
@@ -120,7 +123,7 @@ public final class TokenSubresource {
     }
 
     private static long seconds(ObjectNode body) {
-        long seconds = Json.at(body, "spec", "expirationSeconds").asLong(USUAL_SECONDS);
+        long seconds = Json.at(body, "spec", "expirationSeconds").asLong(0);
         if (seconds < SHORTEST_SECONDS) {
             throw invalid(seconds, "may not specify a duration less than 10 minutes");
         }

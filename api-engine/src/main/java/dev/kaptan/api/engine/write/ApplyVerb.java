@@ -26,11 +26,12 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Server-side apply (KEP-555): a PATCH whose body is the part of the object that a client wants.
  */
-final class ApplyVerb {
+public final class ApplyVerb {
 
     static final String MEDIA_TYPE = "application/apply-patch+yaml";
 
@@ -38,18 +39,50 @@ final class ApplyVerb {
     private final ResponseEncoder encoder;
     private final Clock clock;
 
-    ApplyVerb(WritePipeline pipeline, ResponseEncoder encoder, Clock clock) {
+    public ApplyVerb(WritePipeline pipeline, ResponseEncoder encoder, Clock clock) {
         this.pipeline = pipeline;
         this.encoder = encoder;
         this.clock = clock;
     }
 
-    static boolean asked(ApiRequest request) {
+    public static boolean asked(ApiRequest request) {
         return Bodies.mediaType(request.contentType()).equals(MEDIA_TYPE);
     }
 
     ApiResponse serve(Resource resource, ApiRequest request, Part part) {
         OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
+        var form = new Form(resource.kind(), UnaryOperator.identity(), AdmissionView.OBJECT);
+        WriteResult result = apply(resource, request, part, form);
+        return encoder.object(
+                result.code(), resource.kind(), result.object(), format, result.warnings());
+    }
+
+    /**
+     * The kind that a client applies.
+     *
+     * @param conversion makes the configuration of the stored object of the client's
+     */
+    public record Form(Kind kind, UnaryOperator<ObjectNode> conversion, AdmissionView view) {}
+
+    /** Applies the body of a request. */
+    public WriteResult apply(Resource resource, ApiRequest request, Part part, Form form) {
+        requireManager(request);
+        Target target = Target.of(resource, request);
+        FieldValidation validation = Bodies.validation(request);
+        Yaml.Document document = parse(request);
+        ObjectNode config = form.conversion().apply(config(target, form.kind(), document.tree()));
+        boolean force = request.query().flag("force");
+        List<String> duplicates =
+                validation == FieldValidation.IGNORE ? List.of() : document.duplicateKeys();
+        List<String> forbidden = validation == FieldValidation.STRICT ? duplicates : List.of();
+        var change = new Applied(target, part, config, force, forbidden);
+        WriteResult result = pipeline.write(target, part, form.view(), change);
+        var warnings = new ArrayList<>(result.warnings());
+        warnings.addAll(duplicates);
+        return new WriteResult(result.stored(), result.created(), warnings);
+    }
+
+    private static void requireManager(ApiRequest request) {
         if (request.query().first("fieldManager").isEmpty()) {
             throw WriterName.invalid(
                     request,
@@ -57,28 +90,14 @@ final class ApplyVerb {
                     "FieldValueRequired",
                     "Required value: is required for apply patch");
         }
-        Target target = Target.of(resource, request);
-        FieldValidation validation = Bodies.validation(request);
-        Yaml.Document document = parse(request);
-        ObjectNode config = config(target, document.tree());
-        boolean force = request.query().flag("force");
-        List<String> duplicates =
-                validation == FieldValidation.IGNORE ? List.of() : document.duplicateKeys();
-        List<String> forbidden = validation == FieldValidation.STRICT ? duplicates : List.of();
-        var change = new Applied(target, part, config, force, forbidden);
-        WriteResult result = pipeline.write(target, part, change);
-        var warnings = new ArrayList<>(result.warnings());
-        warnings.addAll(duplicates);
-        return encoder.object(result.code(), resource.kind(), result.object(), format, warnings);
     }
 
-    private static ObjectNode config(Target target, JsonNode body) {
+    private static ObjectNode config(Target target, Kind kind, JsonNode body) {
         if (!(body instanceof ObjectNode config)) {
             throw ApiException.badRequest(
                     "error decoding YAML: error unmarshaling JSON: while decoding JSON: json:"
                         + " cannot unmarshal array into Go value of type map[string]interface {}");
         }
-        Kind kind = target.resource().kind();
         if (!kind.describes(config)) {
             String version = config.path("apiVersion").asString("");
             throw ApiException.badRequest(
@@ -94,9 +113,10 @@ final class ApplyVerb {
         }
         Bodies.alignName(config, target);
         Bodies.alignNamespace(config, target);
-        if (Json.at(config, "metadata").has("managedFields")) {
+        if (Json.at(config, "metadata").hasNonNull("managedFields")) {
             throw ApiException.badRequest("metadata.managedFields must be nil");
         }
+        Meta.of(config).remove("managedFields");
         return config;
     }
 

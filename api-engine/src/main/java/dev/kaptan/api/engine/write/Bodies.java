@@ -48,7 +48,7 @@ public final class Bodies {
      *
      * @throws ApiException Invalid for a value that is none
      */
-    static FieldValidation validation(ApiRequest request) {
+    public static FieldValidation validation(ApiRequest request) {
         String value = request.query().first("fieldValidation");
         if (!value.isEmpty() && !FIELD_VALIDATIONS.contains(value)) {
             throw WriterName.invalid(
@@ -82,7 +82,7 @@ public final class Bodies {
      *
      * @throws ApiException BadRequest where it names another
      */
-    static void alignNamespace(ObjectNode object, Target target) {
+    public static void alignNamespace(ObjectNode object, Target target) {
         String own = Meta.namespace(object);
         if (target.namespace().isEmpty() || !target.resource().kind().namespaced()) {
             Meta.of(object).remove("namespace");
@@ -100,7 +100,7 @@ public final class Bodies {
      *
      * @throws ApiException BadRequest where it names another
      */
-    static void alignName(ObjectNode object, Target target) {
+    public static void alignName(ObjectNode object, Target target) {
         String own = Meta.name(object);
         if (own.isEmpty()) {
             Meta.of(object).put("name", target.name());

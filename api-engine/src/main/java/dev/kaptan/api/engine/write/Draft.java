@@ -20,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 record Draft(
         Target target,
         Part part,
+        AdmissionView view,
         ObjectNode object,
         @Nullable Stored old,
         boolean recorded,
@@ -34,7 +35,7 @@ record Draft(
     }
 
     Draft named(String name) {
-        return new Draft(target.named(name), part, object, old, recorded, effects);
+        return new Draft(target.named(name), part, view, object, old, recorded, effects);
     }
 
     AdmissionRequest admission() {

@@ -1,6 +1,7 @@
 package dev.kaptan.api.engine.write;
 
 import dev.kaptan.api.engine.admission.AdmissionChain;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.Effects;
 import dev.kaptan.api.engine.object.Meta;
 import dev.kaptan.api.engine.resource.Stored;
@@ -63,12 +64,20 @@ public final class ObjectDeletion {
      * @throws ApiException NotFound, Conflict where a precondition fails, and what admission throws
      */
     public Outcome delete(Target target, DeletionOptions options) {
+        return delete(target, options, AdmissionView.OBJECT);
+    }
+
+    /** As {@link #delete(Target, DeletionOptions)}, where admission sees another kind. */
+    public Outcome delete(Target target, DeletionOptions options, AdmissionView view) {
         Stored old = target.resource().read(target.key());
         for (int attempt = 0; attempt < ATTEMPTS && old != null; attempt++) {
             options.requirePreconditions(target, old);
             try (var effects = new Effects()) {
                 Plan plan = plan(target.resource().kind(), options, old.object());
-                switch (attempt(target, plan, old, effects, options)) {
+                var request = target.deletion(old.object(), options, effects);
+                view.mutate(admission, request);
+                view.validate(admission, request);
+                switch (attempt(target, plan, old, request)) {
                     case Written.Done(Stored done) -> {
                         effects.keep();
                         return plan.gone()
@@ -138,15 +147,11 @@ public final class ObjectDeletion {
         metadata.put("deletionGracePeriodSeconds", seconds);
     }
 
-    private Written attempt(
-            Target target, Plan plan, Stored old, Effects effects, DeletionOptions options) {
-        var request = target.deletion(old.object(), options, effects);
-        admission.mutate(request);
-        admission.validate(request);
+    private Written attempt(Target target, Plan plan, Stored old, AdmissionRequest request) {
         if (plan.object().equals(old.object()) && !plan.gone()) {
             return new Written.Done(old);
         }
-        if (options.dryRun()) {
+        if (request.dryRun()) {
             return new Written.Done(new Stored(plan.object(), old.revision()));
         }
         if (!plan.gone()) {

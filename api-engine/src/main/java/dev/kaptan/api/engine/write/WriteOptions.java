@@ -11,15 +11,14 @@ import java.util.List;
 /**
  * What the query of a write says, as admission shows it to webhooks and policies.
  *
- * @param patch whether the client sent a patch
  * @param fields those of upstream's options that are there; never changed
  */
-record WriteOptions(boolean patch, ObjectNode fields) {
+record WriteOptions(ObjectNode fields) {
 
     private static final String VERSION = "meta.k8s.io/v1";
 
     /** Those of the server's own writes. */
-    static final WriteOptions NONE = new WriteOptions(false, Json.object());
+    static final WriteOptions NONE = new WriteOptions(Json.object());
 
     static WriteOptions of(ApiRequest request) {
         var query = request.query();
@@ -28,32 +27,24 @@ record WriteOptions(boolean patch, ObjectNode fields) {
         if (!dryRun.isEmpty()) {
             dryRun.forEach(fields.putArray("dryRun")::add);
         }
-        boolean patch = request.info().verb().equals("patch");
-        if (patch && !query.first("force").isEmpty()) {
-            fields.put("force", query.first("force").equals("true"));
-        }
         for (String name : List.of("fieldManager", "fieldValidation")) {
             if (!query.first(name).isEmpty()) {
                 fields.put(name, query.first(name));
             }
         }
-        return new WriteOptions(patch, fields);
+        return new WriteOptions(fields);
     }
 
     /**
-     * A patch or an update that creates an object has the options of a creation; a connection has
-     * none.
+     * A patch has the options of the update or creation that it causes, as upstream shows it; a
+     * connection has none.
      */
     ObjectNode json(Operation operation) {
         if (operation == Operation.CONNECT) {
             return Json.object();
         }
-        String kind = patch ? "PatchOptions" : "UpdateOptions";
-        ObjectNode json = ofKind(operation == Operation.CREATE ? "CreateOptions" : kind);
+        ObjectNode json = ofKind(operation == Operation.CREATE ? "CreateOptions" : "UpdateOptions");
         json.setAll(fields);
-        if (operation == Operation.CREATE) {
-            json.remove("force");
-        }
         return json;
     }
 

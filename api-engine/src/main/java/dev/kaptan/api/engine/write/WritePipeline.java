@@ -83,7 +83,9 @@ public final class WritePipeline {
 
     private WriteResult createOnce(Target target, ObjectNode object) {
         var effects = new Effects();
-        return switch (steps.run(new Draft(target, Part.MAIN, object, null, false, effects))) {
+        var draft =
+                new Draft(target, Part.MAIN, AdmissionView.OBJECT, object, null, false, effects);
+        return switch (steps.run(draft)) {
             case Written.Done(Stored stored) -> new WriteResult(stored, true, effects.warnings());
             case Written.Conflict(@Nullable Stored current) ->
                     throw alreadyExists(target.named(Meta.name(object)), current);
@@ -114,12 +116,17 @@ public final class WritePipeline {
      *     admission throw
      */
     public WriteResult write(Target target, Part part, Change change) {
+        return write(target, part, AdmissionView.OBJECT, change);
+    }
+
+    /** As {@link #write(Target, Part, Change)}, where admission sees another kind. */
+    public WriteResult write(Target target, Part part, AdmissionView view, Change change) {
         Stored old = target.resource().base(target.key());
         boolean newest = old == null;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
                 var effects = new Effects();
-                switch (attempt(target, part, change, old, effects)) {
+                switch (attempt(target, part, view, change, old, effects)) {
                     case Written.Done(Stored stored) -> {
                         // Where nothing is written, no comparison tells how old the base is.
                         boolean sure = newest || stored.revision() != revision(old);
@@ -144,10 +151,15 @@ public final class WritePipeline {
     }
 
     private Written attempt(
-            Target target, Part part, Change change, @Nullable Stored old, Effects effects) {
+            Target target,
+            Part part,
+            AdmissionView view,
+            Change change,
+            @Nullable Stored old,
+            Effects effects) {
         ObjectNode object = change.apply(old == null ? null : old.object());
         if (old == null) {
-            if (part != Part.MAIN) {
+            if (part != Part.MAIN || !target.subresource().isEmpty()) {
                 throw target.notFound();
             }
             permissions.require(target.user(), target.access("create"));
@@ -155,7 +167,8 @@ public final class WritePipeline {
         } else {
             Identity.keep(target, object, old);
         }
-        return steps.run(new Draft(target, part, object, old, change.recordsFields(), effects));
+        return steps.run(
+                new Draft(target, part, view, object, old, change.recordsFields(), effects));
     }
 
     private static long revision(@Nullable Stored stored) {

@@ -49,11 +49,11 @@ final class WriteSteps {
         try (Effects effects = draft.effects()) {
             applyDefaults(draft);
             FieldRecords.update(draft, clock);
-            admission.mutate(draft.admission());
+            draft.view().mutate(admission, draft.admission());
             Draft prepared = prepare(draft);
             allocate(prepared);
             validate(prepared);
-            admission.validate(prepared.admission());
+            draft.view().validate(admission, prepared.admission());
             Written written = write(prepared);
             if (written instanceof Written.Done) {
                 effects.keep();
