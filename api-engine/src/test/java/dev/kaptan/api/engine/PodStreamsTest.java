@@ -3,6 +3,7 @@ package dev.kaptan.api.engine;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.request.ApiResponse.NodeStream;
 import dev.kaptan.api.model.json.Json;
@@ -130,6 +131,29 @@ class PodStreamsTest {
                                 "{\"metadata\":{\"name\":\"one\"},\"target\":{\"kind\":\"Node\",\"name\":\"n2\"}}"));
         assertThat(failure.code()).isEqualTo(409);
         assertThat(failure.getMessage()).contains("pod one is already assigned to node \"n1\"");
+    }
+
+    @Test
+    void bindsNoPodThatHasSchedulingGates() {
+        cluster.post(
+                PODS,
+                """
+                {"metadata": {"name": "gated"}, "spec": {"schedulingGates": [{"name": "example.com/wait"}],
+                  "containers": [{"name": "app", "image": "busybox:1.36"}]}}
+                """);
+
+        assertThatThrownBy(() -> bind("gated"))
+                .hasMessageEndingWith("pod gated has non-empty .spec.schedulingGates");
+    }
+
+    @Test
+    void bindsWithValidLabelsOnly() {
+        var binding =
+                "{\"metadata\":{\"name\":\"one\",\"labels\":{\"a"
+                        + " b\":\"c\"}},\"target\":{\"name\":\"n1\"}}";
+
+        assertThat(cluster.failure(call("POST", PODS + "/one/binding", binding)).code())
+                .isEqualTo(422);
     }
 
     /** The scheduler may have seen a Pod that is gone, and another of its name is there. */
