@@ -36,6 +36,9 @@ class RequestFuzzTest {
             Long.getLong(
                     "kaptan.fuzz.seed", SECONDS == SHORT ? 1 : new SplittableRandom().nextLong());
 
+    /** For each of {@link #SECONDS}. */
+    private static final int SUBRESOURCE_ROUNDS = 300;
+
     private static final long SLOW_NANOS = 10_000_000_000L;
 
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
@@ -77,6 +80,30 @@ class RequestFuzzTest {
                 round(cluster, entry, "seed %d, round %d".formatted(SEED, round));
             }
         }
+    }
+
+    /** Dry runs, so that each round finds the objects as they were. */
+    @Test
+    void subresourcesAnswerWhateverTheyAreSent() throws IOException {
+        JsonNode corpus;
+        try (var file = RequestFuzzTest.class.getResourceAsStream("fuzz/subresources.json")) {
+            corpus = Json.parse(file.readAllBytes());
+        }
+        try (var cluster = new TestServer()) {
+            corpus.path("objects").forEach(entry -> ensure(cluster, entry));
+            List<ObjectNode> requests = Json.objectsAt(corpus, "requests");
+            for (int round = 0; round < SECONDS * SUBRESOURCE_ROUNDS; round++) {
+                subresource(
+                        cluster, damage.pick(requests), "seed %d, round %d".formatted(SEED, round));
+            }
+        }
+    }
+
+    private void subresource(TestServer cluster, JsonNode request, String about) {
+        String method = request.path("method").asString();
+        String type = method.equals("PATCH") ? damage.pick(PATCHES) : bodyType();
+        String path = request.path("path").asString() + "?dryRun=All&fieldManager=fuzz";
+        send(cluster, method, path, type, damage.bytes(damage.tree(request.path("body"))), about);
     }
 
     /** The object of an entry, created where it is missing. */
