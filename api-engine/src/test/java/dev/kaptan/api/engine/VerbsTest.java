@@ -6,6 +6,7 @@ import static dev.kaptan.api.engine.TestServer.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
@@ -175,6 +176,43 @@ class VerbsTest {
         cluster.merge(MAPS + "/a?dryRun=All", "{\"data\":{\"k\":\"other\"}}");
         cluster.delete(MAPS + "/a?dryRun=All");
         assertThat(Json.text(cluster.get(MAPS + "/a"), "data", "k")).isEqualTo("v");
+    }
+
+    @Test
+    void keepsOneOfRepeatedOwners() {
+        String owner = "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"name\":\"p\",\"uid\":\"1\"}";
+        String body =
+                "{\"metadata\":{\"name\":\"a\",\"ownerReferences\":[%1$s,%1$s]}}".formatted(owner);
+
+        var answer = (ApiResponse.Document) cluster.send(call("POST", MAPS, body));
+
+        assertThat(Json.at(tree(answer), "metadata", "ownerReferences")).hasSize(1);
+        assertThat(answer.warnings())
+                .singleElement()
+                .asString()
+                .endsWith("duplicate UID(s) observed: 1");
+    }
+
+    @Test
+    void finalizesNoNamespaceWithTheBodyOfAnother() {
+        var call =
+                call(
+                        "PUT",
+                        "/api/v1/namespaces/default/finalize",
+                        "{\"metadata\":{\"name\":\"other\"}}");
+
+        assertThat(cluster.failure(call).code()).isEqualTo(400);
+    }
+
+    @Test
+    void showsAScaleAsATable() {
+        cluster.post(DEPLOYMENTS, deployment("web"));
+        var call =
+                call("GET", DEPLOYMENTS + "/web/scale", "")
+                        .accepting("application/json;as=Table;v=v1;g=meta.k8s.io");
+
+        assertThat(tree(cluster.send(call)).at("/rows/0/cells").toString())
+                .startsWith("[\"web\",1,0,");
     }
 
     @Test

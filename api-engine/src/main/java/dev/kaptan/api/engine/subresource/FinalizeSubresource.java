@@ -34,6 +34,7 @@ public final class FinalizeSubresource {
         OutputFormat format = OutputFormat.negotiate(namespaces.kind(), request);
         ObjectNode body = Bodies.object(namespaces.kind(), request).object();
         Target target = Target.of(namespaces, request);
+        Bodies.alignName(body, target);
         WriteResult updated =
                 pipeline.write(
                         target,

@@ -48,6 +48,7 @@ final class WriteSteps {
     Written run(Draft draft) {
         try (Effects effects = draft.effects()) {
             applyDefaults(draft);
+            DuplicateOwners.drop(draft);
             FieldRecords.update(draft, clock);
             draft.view().mutate(admission, draft.admission());
             Draft prepared = prepare(draft);
