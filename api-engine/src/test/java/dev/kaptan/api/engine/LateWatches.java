@@ -5,14 +5,17 @@ import dev.kaptan.api.engine.store.StoreException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 
 /** A store whose watches tell nothing from {@link #hold} on, so that every cache is old. */
 final class LateWatches implements KeyValueStore {
 
     private final KeyValueStore store;
     private volatile CountDownLatch held = new CountDownLatch(0);
+    private volatile Duration delay = Duration.ZERO;
 
     LateWatches(KeyValueStore store) {
         this.store = store;
@@ -20,6 +23,11 @@ final class LateWatches implements KeyValueStore {
 
     void hold() {
         held = new CountDownLatch(1);
+    }
+
+    /** Has each change take that long from now on, one after the other. */
+    void slowDown(Duration each) {
+        delay = each;
     }
 
     void release() {
@@ -41,6 +49,7 @@ final class LateWatches implements KeyValueStore {
         @Override
         public void events(long revision, List<Event> events) {
             await();
+            LockSupport.parkNanos(delay.toNanos());
             listener.events(revision, events);
         }
 

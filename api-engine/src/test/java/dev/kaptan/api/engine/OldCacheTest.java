@@ -11,8 +11,11 @@ import dev.kaptan.api.model.json.Json;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.time.Clock;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +57,34 @@ class OldCacheTest {
                 "{\"metadata\":{\"name\":\"p\"},\"spec\":{\"nodeName\":\"n1\",\"containers\":[{\"name\":\"app\",\"image\":\"busybox:1.36\"}]}}");
         var log = (NodeStream) cluster.send(call("GET", SPACE + "/pods/p/log", ""));
         assertThat(log.host()).isEqualTo("192.0.2.7");
+    }
+
+    /** A chart installs its definitions at once, and its objects as soon as these are served. */
+    @Test
+    @Timeout(120)
+    void aDefinedKindStaysServedWhileOthersAreDefined() throws InterruptedException {
+        store.release();
+        store.slowDown(Duration.ofMillis(100));
+        var groups = List.of("a.example.com", "b.example.com", "c.example.com", "d.example.com");
+        groups.forEach(this::define);
+        var served = new HashSet<String>();
+        while (!served.containsAll(groups)) {
+            var now = cluster.get("/apis").path("groups").findValuesAsString("name");
+            assertThat(now).containsAll(served);
+            served.addAll(now);
+            Thread.sleep(2);
+        }
+    }
+
+    private void define(String group) {
+        cluster.post(
+                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                """
+                {"metadata":{"name":"things.%1$s"},"spec":{"group":"%1$s","scope":"Cluster",
+                "names":{"plural":"things","kind":"Thing"},"versions":[{"name":"v1","served":true,
+                "storage":true,"schema":{"openAPIV3Schema":{"type":"object"}}}]}}
+                """
+                        .formatted(group));
     }
 
     @Test

@@ -86,7 +86,7 @@ public final class DefinitionFollower implements AutoCloseable {
                 new ChangeFollower(
                         "CustomResourceDefinitions",
                         () -> definitions.cache().watch(Selection.all(definitions.prefix("")), 0),
-                        () -> reconcile(definitions.cache().any()) ? IDLE : PAUSE);
+                        () -> reconcile(definitions.cache().consistent()) ? IDLE : PAUSE);
     }
 
     /**
@@ -149,6 +149,8 @@ public final class DefinitionFollower implements AutoCloseable {
     /**
      * Decides names, serves what has some, and says so.
      *
+     * @param state must have the statuses that were written before: without its accepted names, a
+     *     kind that is served already would be taken away again
      * @return false where something has to be tried again
      */
     private boolean reconcile(Snapshot state) {
