@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
 
 /** Makes the state of a container: waiting, running or terminated, in upstream's words. */
 final class ContainerStates {
@@ -55,7 +56,7 @@ final class ContainerStates {
         if (latest != null && latest.state() instanceof Exited) {
             return ended(latest);
         }
-        return endedUnseen() ? unknown() : notStarted(container);
+        return endedUnseen() && hadItsTurn(container) ? unknown() : notStarted(container);
     }
 
     /** A held container shows its wait; how it ended becomes its last state. */
@@ -128,6 +129,26 @@ final class ContainerStates {
     private boolean endedUnseen() {
         return !(input.view().lifetime() instanceof PodLifetime.Runs)
                 && !input.view().observed().runsAnything();
+    }
+
+    /** A container behind an init container that never succeeded cannot have run. */
+    private boolean hadItsTurn(PodContainer container) {
+        return PodContainer.inits(input.view().pod()).stream()
+                .takeWhile(init -> !init.name().equals(container.name()))
+                .filter(init -> init.role() == Role.INIT)
+                .allMatch(this::hasSucceeded);
+    }
+
+    /** By the engine's word, or by the Pod's status where the engine has forgotten it. */
+    private boolean hasSucceeded(PodContainer init) {
+        var exit = ObservedPod.exit(input.view().observed().latest(init.name()));
+        if (exit != null) {
+            return exit.exitCode() == 0;
+        }
+        return PodFacts.status(input.view().pod(), init.name())
+                .map(status -> status.getState() == null ? null : status.getState().getTerminated())
+                .filter(end -> Objects.equals(end.getExitCode(), 0))
+                .isPresent();
     }
 
     private static ContainerState unknown() {

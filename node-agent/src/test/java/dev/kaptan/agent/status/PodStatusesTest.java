@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 class PodStatusesTest {
@@ -194,6 +195,30 @@ class PodStatusesTest {
         var unseen = status(new World(pod));
         assertThat(unseen.getContainerStatuses().getFirst().getState().getTerminated().getReason())
                 .isEqualTo("ContainerStatusUnknown");
+    }
+
+    @Test
+    void containersBehindAFailedInitContainerStayWaitingWhenThePodHasEnded() {
+        var pod = withInits(pod("Never", container("a")), container("i"), container("j"));
+        var failed = status(new World(pod).sandbox(0, true).exited("i", 0, 1));
+        var ended = new PodBuilder(pod).withStatus(failed).build();
+        for (var world :
+                List.of(new World(ended).sandbox(0, false).exited("i", 0, 1), new World(ended))) {
+            var status = status(world);
+            assertThat(status.getPhase()).isEqualTo("Failed");
+            assertThat(status.getInitContainerStatuses().getLast().getState().getWaiting())
+                    .isNotNull();
+            assertThat(status.getContainerStatuses().getFirst().getState().getWaiting())
+                    .isNotNull();
+        }
+    }
+
+    @Test
+    void aContainerThatIsLostAfterItsInitContainersCountsAsKilled() {
+        var pod = withInits(pod("Always", container("a")), container("i"));
+        pod.setStatus(status(new World(pod).sandbox(0, true).exited("i", 0, 0).running("a", 0)));
+        var lost = status(new World(deleted(pod, 30))).getContainerStatuses().getFirst();
+        assertThat(lost.getState().getTerminated().getReason()).isEqualTo("ContainerStatusUnknown");
     }
 
     @Test
