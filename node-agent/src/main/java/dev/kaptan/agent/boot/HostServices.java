@@ -190,11 +190,12 @@ final class HostServices implements AutoCloseable {
     }
 
     /**
-     * Waits until the policies for a new Pod hold, but not for ever: where the kernel takes no
-     * rules, a Pod runs without.
+     * Prepares the bridge of a new Pod and waits until its policies hold, but not for ever: where
+     * the kernel takes no rules, a Pod runs without.
      */
     void admit(Pod pod, String address) {
         try {
+            proxy.prepareBridge();
             if (policies != null && policies.starts(pod, address) && !proxy.settle()) {
                 LOG.warn(
                         "pod {} starts before its NetworkPolicies hold",

@@ -6,9 +6,9 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Prepares the bridge of the host's Pods, which the container engine makes with the first of them:
@@ -38,7 +38,7 @@ final class PodBridge {
     private final Path settings;
     private final HostAddresses addresses;
     private final HostAccess host;
-    private final Set<Path> refused = new HashSet<>();
+    private final Set<Path> refused = ConcurrentHashMap.newKeySet();
 
     /** Names the interfaces that have an address within a range. */
     interface HostAddresses {
@@ -56,7 +56,7 @@ final class PodBridge {
         this.host = host;
     }
 
-    /** Cheap where nothing is new. */
+    /** Cheap where nothing is new. Several threads may call it at once. */
     void prepare(String podNetwork) throws IOException, InterruptedException {
         for (var name : addresses.within(podNetwork)) {
             var ports = interfaces.resolve(name).resolve("brif");

@@ -248,6 +248,18 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     /**
+     * Lets a new Pod reach Services from its first packet on. The engine may have made the bridge
+     * for this Pod, and the next round can be a minute away.
+     */
+    public void prepareBridge() throws InterruptedException {
+        try {
+            bridge.prepare(settings.podNetwork());
+        } catch (IOException e) {
+            LOG.debug("the bridge of the Pods is left to the next round", e);
+        }
+    }
+
+    /**
      * Waits until everything that is known now was tried to be written, but not for ever.
      *
      * @return whether it is written

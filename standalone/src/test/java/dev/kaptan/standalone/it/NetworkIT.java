@@ -226,7 +226,7 @@ class NetworkIT {
                                                 "-o",
                                                 "jsonpath={.status.phase}"),
                                 phase -> phase.equals("Succeeded") || phase.equals("Failed")))
-                .as(name)
+                .as(() -> name + " said: " + cluster.get("logs", name))
                 .isEqualTo("Succeeded");
     }
 
