@@ -1,5 +1,6 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.service.AddressCache;
 import dev.kaptan.service.HeapKeeper;
 
 import org.springframework.boot.SpringApplication;
@@ -41,6 +42,7 @@ public class GatewayApplication {
     }
 
     public static void main(String[] args) {
+        AddressCache.shorten();
         try {
             var context = start(args);
             Runtime.getRuntime().addShutdownHook(new Thread(context::close, "shutdown"));

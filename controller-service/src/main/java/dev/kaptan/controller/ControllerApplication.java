@@ -1,6 +1,7 @@
 package dev.kaptan.controller;
 
 import dev.kaptan.client.boot.ServiceDefaults;
+import dev.kaptan.service.AddressCache;
 import dev.kaptan.service.HeapKeeper;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -24,6 +25,7 @@ public final class ControllerApplication {
 
     /** The service alone in its process; ended by a signal. */
     public static void main(String... args) {
+        AddressCache.shorten();
         start(args).registerShutdownHook();
         HeapKeeper.start();
     }

@@ -5,6 +5,7 @@ import dev.kaptan.agent.boot.CertificateMeters;
 import dev.kaptan.agent.boot.SharedHost;
 import dev.kaptan.agent.shutdown.NodeShutdown;
 import dev.kaptan.client.boot.ServiceDefaults;
+import dev.kaptan.service.AddressCache;
 import dev.kaptan.service.HeapKeeper;
 
 import org.springframework.context.ApplicationContext;
@@ -52,6 +53,7 @@ public final class AgentApplication {
     }
 
     public static void main(String[] args) {
+        AddressCache.shorten();
         var context = start(args);
         Runtime.getRuntime().addShutdownHook(new Thread(context::close, "agent-shutdown"));
         HeapKeeper.start();

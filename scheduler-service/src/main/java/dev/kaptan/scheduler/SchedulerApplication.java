@@ -2,6 +2,7 @@ package dev.kaptan.scheduler;
 
 import dev.kaptan.client.boot.ServiceDefaults;
 import dev.kaptan.scheduler.boot.SchedulerConfiguration;
+import dev.kaptan.service.AddressCache;
 import dev.kaptan.service.HeapKeeper;
 
 import org.springframework.boot.SpringApplication;
@@ -20,6 +21,7 @@ public final class SchedulerApplication {
     }
 
     public static void main(String[] args) {
+        AddressCache.shorten();
         SpringApplication application = application();
         application.setRegisterShutdownHook(true);
         // Its threads are daemons: without this the process would end at once.

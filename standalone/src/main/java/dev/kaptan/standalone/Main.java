@@ -1,5 +1,6 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.service.AddressCache;
 import dev.kaptan.standalone.audit.AuditCommand;
 import dev.kaptan.standalone.pki.PkiCommand;
 
@@ -40,6 +41,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        AddressCache.shorten();
         int code =
                 new CommandLine(new Main())
                         .setCaseInsensitiveEnumValuesAllowed(true)

@@ -1,5 +1,6 @@
 package dev.kaptan.state;
 
+import dev.kaptan.service.AddressCache;
 import dev.kaptan.service.HeapKeeper;
 
 import org.springframework.boot.Banner;
@@ -60,6 +61,7 @@ public class StateApplication {
 
     /** Runs until the JVM is stopped; a start that fails is one line and exit code 1. */
     public static void main(String... args) {
+        AddressCache.shorten();
         try {
             application().registerShutdownHook(true).run(args);
             HeapKeeper.start();
