@@ -56,6 +56,13 @@ final class PeerAddresses {
         }
     }
 
+    /** The next call looks the member up again. Waits for calls under way, some seconds at most. */
+    void reconnect(RaftPeerId member) {
+        if (proxies != null) {
+            proxies.resetProxy(member);
+        }
+    }
+
     /** What Ratis keeps of each member; there is no public way to it. */
     private static final class Connections {
 

@@ -87,6 +87,14 @@ final class PeerClient implements AutoCloseable {
         return channel(address).getState(false) == ConnectivityState.READY;
     }
 
+    /** The next call looks the address up again; those under way go on where they are. */
+    void reconnect(String address) {
+        var old = channels.remove(address);
+        if (old != null) {
+            old.shutdown();
+        }
+    }
+
     @Override
     public void close() {
         channels.values().forEach(ManagedChannel::shutdownNow);

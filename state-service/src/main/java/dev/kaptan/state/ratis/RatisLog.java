@@ -153,6 +153,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         executor.execute(this::attend);
         if (transport != null) {
             executor.execute(new Prober(raft, peers, identity, measures)::run);
+            executor.execute(new PeerHosts(raft, peers, addresses, executor)::run);
         }
     }
 

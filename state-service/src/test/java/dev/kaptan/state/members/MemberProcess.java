@@ -20,6 +20,8 @@ final class MemberProcess implements AutoCloseable {
     private final Path directory;
     private final int port = FreePort.any();
     private int peerPort = FreePort.any();
+    private String peerIp = "127.0.0.1";
+    private @Nullable Path hosts;
     private @Nullable Process process;
 
     MemberProcess(String name, String scheme, Path directory) throws IOException {
@@ -38,7 +40,21 @@ final class MemberProcess implements AutoCloseable {
     }
 
     String peerUrl() {
-        return scheme + "127.0.0.1:" + peerPort;
+        return scheme + peerHost() + ":" + peerPort;
+    }
+
+    String peerHost() {
+        return hosts == null ? peerIp : name + ".members.test";
+    }
+
+    String peerIp() {
+        return peerIp;
+    }
+
+    /** From its next start it listens for peers at that address, and takes names from the file. */
+    void resolveBy(Path hostsFile, String ownIp) {
+        hosts = hostsFile;
+        peerIp = ownIp;
     }
 
     /** From its next start the others find it at another peer URL. */
@@ -65,10 +81,13 @@ final class MemberProcess implements AutoCloseable {
                                 "--server.port=0",
                                 "--kaptan.state.name=" + name,
                                 "--kaptan.state.listen=127.0.0.1:" + port,
-                                "--kaptan.state.peer-listen=127.0.0.1:" + peerPort,
+                                "--kaptan.state.peer-listen=" + peerIp + ":" + peerPort,
                                 "--kaptan.state.initial-cluster=" + initialCluster,
                                 "--kaptan.state.segment-size=8MB",
                                 "--kaptan.state.data-dir=" + directory.resolve("data")));
+        if (hosts != null) {
+            command.add(1, "-Djdk.net.hosts.file=" + hosts);
+        }
         command.addAll(settings);
         process =
                 new ProcessBuilder(command)

@@ -1,0 +1,135 @@
+package dev.kaptan.state.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Members that come back under their host name at another IP address, as the Pods of a StatefulSet
+ * do. Nobody answers at the old address, and nobody refuses.
+ */
+@Tag("proof")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "127.0.0.2 is a loopback address on Linux only")
+@Timeout(600)
+class ReplacedMembersIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    @TempDir private Path directory;
+
+    private final List<MemberProcess> members = new ArrayList<>();
+    private final List<Closeable> mute = new ArrayList<>();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private int lastAddress = 1;
+
+    @AfterEach
+    void stop() throws IOException {
+        members.forEach(MemberProcess::close);
+        http.close();
+        for (var each : mute) {
+            each.close();
+        }
+    }
+
+    /** Whoever leads, each member is needed for a majority after it has been replaced. */
+    @Test
+    void twoMembersServeWhileTheThirdIsReplaced() throws Exception {
+        for (var name : List.of("a", "b", "c")) {
+            var member = new MemberProcess(name, "http://", directory.resolve(name));
+            member.resolveBy(hosts(), nextAddress());
+            members.add(member);
+        }
+        writeHosts();
+        for (var member : members) {
+            start(member);
+        }
+        awaitServing();
+        for (var member : members) {
+            replace(member);
+        }
+        replace(members.getFirst());
+    }
+
+    private void replace(MemberProcess member) throws Exception {
+        member.kill();
+        var old =
+                new ServerSocket(
+                        URI.create(member.peerUrl()).getPort(),
+                        50,
+                        InetAddress.getByName(member.peerIp()));
+        mute.add(old);
+        old.setSoTimeout((int) PATIENCE.toMillis());
+        mute.add(old.accept());
+        awaitServing();
+        member.resolveBy(hosts(), nextAddress());
+        writeHosts();
+        start(member);
+        awaitServing();
+    }
+
+    private void start(MemberProcess member) throws IOException {
+        member.start(
+                members.stream().map(MemberProcess::asPeer).collect(Collectors.joining(",")),
+                List.of());
+    }
+
+    /** A linearizable read needs the way to the leader, and the leader's way to a majority. */
+    private void awaitServing() throws Exception {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        for (var member : members.stream().filter(MemberProcess::isRunning).toList()) {
+            while (!reads(member)) {
+                assertThat(end - System.nanoTime())
+                        .withFailMessage("%s does not serve:%n%s", member.name(), member.output())
+                        .isPositive();
+                Thread.sleep(200);
+            }
+        }
+    }
+
+    private boolean reads(MemberProcess member) throws InterruptedException {
+        var page = URI.create(member.endpoint() + "/readyz/linearizable_read");
+        try {
+            var request = HttpRequest.newBuilder(page).build();
+            return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
+        } catch (IOException starting) {
+            return false;
+        }
+    }
+
+    private String nextAddress() {
+        return "127.0.0." + ++lastAddress;
+    }
+
+    private Path hosts() {
+        return directory.resolve("hosts");
+    }
+
+    private void writeHosts() throws IOException {
+        var lines = members.stream().map(each -> each.peerIp() + " " + each.peerHost()).toList();
+        var next = Files.write(directory.resolve("hosts.next"), lines);
+        Files.move(next, hosts(), StandardCopyOption.ATOMIC_MOVE);
+    }
+}
