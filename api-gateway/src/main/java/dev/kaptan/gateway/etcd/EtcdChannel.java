@@ -8,6 +8,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslProvider;
 
@@ -26,6 +27,12 @@ final class EtcdChannel {
     private static final long KEEP_ALIVE_SECONDS = 30;
 
     private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 10;
+
+    /**
+     * Members are tried one after the other. Nobody answers at the address of a Pod that is gone,
+     * and Netty would wait there for 30 seconds. This time allows for one lost packet.
+     */
+    private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
     private EtcdChannel() {}
 
@@ -47,6 +54,7 @@ final class EtcdChannel {
                         .nameResolverFactory(members)
                         .executor(executor)
                         .offloadExecutor(executor)
+                        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                         .maxInboundMessageSize(Integer.MAX_VALUE)
                         .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                         .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)

@@ -2,12 +2,17 @@ package dev.kaptan.gateway.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.ConnectivityState;
+
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -30,6 +35,43 @@ class ReconnectionTest {
             assertThat(attempts.await(1, TimeUnit.MINUTES)).isTrue();
             assertThat(reconnection.worthWaiting()).isFalse();
             reconnection.channel().shutdownNow();
+        }
+    }
+
+    /** Watches have no deadline, so nothing else would take them away from there. */
+    @Test
+    @Timeout(25) // Netty by itself gives up after 30 seconds
+    void passesOverAnAddressWhereNobodyAnswers() throws Exception {
+        var waiting = new ArrayList<Socket>();
+        try (var executor = Executors.newVirtualThreadPerTaskExecutor();
+                var gone = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var other = new CutOffMember()) {
+            fillBacklog(gone, waiting);
+            var uris = List.of(URI.create("http://127.0.0.1:" + gone.getLocalPort()), other.uri());
+            var channel = Reconnection.of(new EtcdEndpoints(uris, null), executor).channel();
+            try {
+                while (channel.getState(true) != ConnectivityState.READY) {
+                    Thread.sleep(20);
+                }
+            } finally {
+                channel.shutdownNow();
+            }
+        } finally {
+            for (var each : waiting) {
+                each.close();
+            }
+        }
+    }
+
+    /** The kernel drops what asks for a further connection. */
+    private static void fillBacklog(ServerSocket server, List<Socket> waiting) {
+        try {
+            while (true) {
+                waiting.add(new Socket());
+                waiting.getLast().connect(server.getLocalSocketAddress(), 300);
+            }
+        } catch (IOException full) {
+            // That was the first of them.
         }
     }
 
