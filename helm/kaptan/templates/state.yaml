@@ -47,6 +47,9 @@ spec:
         - --kaptan.state.data-dir=/var/lib/kaptan
         - --kaptan.state.listen=0.0.0.0:2379
         - --kaptan.state.advertise-client-urls=https://$(POD_NAME).{{ .Release.Name }}-state.{{ .Release.Namespace }}.svc:2379
+        {{- /* Only /healthz is served without a certificate. */}}
+        - --server.address=0.0.0.0
+        - --management.endpoints.web.exposure.include=health
         - --kaptan.state.tls.certificate=/keys/etcd-server.crt
         - --kaptan.state.tls.key=/keys/etcd-server.key
         - --kaptan.state.tls.client-ca=/keys/etcd-ca.crt
@@ -67,8 +70,10 @@ spec:
         ports:
         - {name: client, containerPort: 2379}
         - {name: peer, containerPort: 2380}
+        - {name: health, containerPort: 2381}
         startupProbe: {tcpSocket: {port: client}, periodSeconds: 2, failureThreshold: 300}
-        readinessProbe: {tcpSocket: {port: client}, periodSeconds: 5}
+        # An upgrade takes the next member away only when a leader has reached this one.
+        readinessProbe: {httpGet: {path: /healthz, port: health}, periodSeconds: 5, timeoutSeconds: 5}
         livenessProbe: {tcpSocket: {port: client}, periodSeconds: 20, failureThreshold: 6}
         resources: {{ toYaml .Values.state.resources | nindent 10 }}
         volumeMounts:

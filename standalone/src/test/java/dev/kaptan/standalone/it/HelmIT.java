@@ -96,6 +96,7 @@ class HelmIT {
                     images -> Set.copyOf(images).equals(Set.of(NEXT_IMAGE)));
             writer.awaitMore();
             writer.stop();
+            System.out.println(writer.report());
             assertThat(writer.lost()).as("acknowledged and not there").isEmpty();
         }
         helm(outer, "test", "inner");

@@ -9,7 +9,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
@@ -26,7 +28,10 @@ final class SteadyWriter implements AutoCloseable {
 
     private final KubernetesClient client;
     private final Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final Thread thread = Thread.ofPlatform().name("writer").unstarted(this::write);
+    private long lastAcknowledgedNanos = System.nanoTime();
+    private volatile long longestPauseNanos;
 
     private SteadyWriter(KubernetesClient client) {
         this.client = client;
@@ -62,8 +67,16 @@ final class SteadyWriter implements AutoCloseable {
         try {
             client.configMaps().inNamespace("default").resource(of(name)).create();
             acknowledged.add(name);
+            long now = System.nanoTime();
+            longestPauseNanos = Math.max(longestPauseNanos, now - lastAcknowledgedNanos);
+            lastAcknowledgedNanos = now;
         } catch (KubernetesClientException unanswered) {
-            // the next one has another name
+            if (!Thread.currentThread().isInterrupted()) {
+                failures.add(
+                        name
+                                + ": "
+                                + Objects.requireNonNullElse(unanswered.getCause(), unanswered));
+            }
         }
     }
 
@@ -84,6 +97,16 @@ final class SteadyWriter implements AutoCloseable {
     void stop() throws InterruptedException {
         thread.interrupt();
         thread.join();
+    }
+
+    /** What this client has noticed, for whoever reads the test's output. */
+    String report() {
+        return "%d writes were acknowledged, at most %s apart; %d failed %s"
+                .formatted(
+                        acknowledged.size(),
+                        Duration.ofNanos(longestPauseNanos).truncatedTo(ChronoUnit.MILLIS),
+                        failures.size(),
+                        failures);
     }
 
     /** What is not there although a server has said so. */
