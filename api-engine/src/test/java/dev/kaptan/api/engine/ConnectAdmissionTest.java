@@ -6,10 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.request.ApiResponse.NodeStream;
 import dev.kaptan.api.engine.request.ApiResponse.Proxy;
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
@@ -20,11 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import java.time.Clock;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
-import java.util.List;
 
 /** Webhooks and policies about streams and proxies: the operation {@code CONNECT}. */
 class ConnectAdmissionTest {
@@ -35,30 +29,9 @@ class ConnectAdmissionTest {
     private static final String BINDINGS = API + "validatingadmissionpolicybindings";
     private static final String PODS = "/api/v1/namespaces/default/pods";
 
-    private final List<ObjectNode> questions = Collections.synchronizedList(new ArrayList<>());
-    private final Clock clock = Clock.systemUTC();
-    private final TestServer cluster =
-            new TestServer(
-                    clock,
-                    new InMemoryKeyValueStore(clock),
-                    AdmissionConfig.BUILT_IN,
-                    (endpoint, json, timeout) -> answer(Json.parseObject(json)));
-
-    private static final String REFUSAL =
-            "\"allowed\": false, \"status\": {\"message\": \"not today\"}";
-
-    private volatile String response = REFUSAL;
-
-    private byte[] answer(ObjectNode review) {
-        ObjectNode request = Json.ensureObject(review, "request");
-        questions.add(request);
-        return """
-        {"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1", "response":
-          {"uid": "%s", %s}}
-        """
-                .formatted(Json.text(request, "uid"), response)
-                .getBytes(UTF_8);
-    }
+    private final RecordingWebhook hook =
+            new RecordingWebhook("\"allowed\": false, \"status\": {\"message\": \"not today\"}");
+    private final TestServer cluster = hook.server();
 
     @BeforeEach
     void fill() {
@@ -117,7 +90,7 @@ class ConnectAdmissionTest {
         assertThat(refused)
                 .hasMessage(
                         "admission webhook \"connect.example.com\" denied the request: not today");
-        ObjectNode question = questions.getFirst();
+        ObjectNode question = hook.questions().getFirst();
         assertThat(Json.text(question, "operation")).isEqualTo("CONNECT");
         assertThat(Json.text(question, "name")).isEqualTo("web");
         assertThat(question.path("kind"))
@@ -136,7 +109,8 @@ class ConnectAdmissionTest {
 
     private void registerPatch(String operation) {
         String patch = Base64.getEncoder().encodeToString(("[" + operation + "]").getBytes(UTF_8));
-        response = "\"allowed\": true, \"patchType\": \"JSONPatch\", \"patch\": \"" + patch + "\"";
+        hook.respond(
+                "\"allowed\": true, \"patchType\": \"JSONPatch\", \"patch\": \"" + patch + "\"");
         registerWebhook(API + "mutatingwebhookconfigurations");
     }
 
@@ -175,7 +149,7 @@ class ConnectAdmissionTest {
         registerWebhook();
 
         assertThat(cluster.send(call("GET", PODS + "/web/log", ""))).isInstanceOf(NodeStream.class);
-        assertThat(questions).isEmpty();
+        assertThat(hook.questions()).isEmpty();
     }
 
     @Test
@@ -186,7 +160,7 @@ class ConnectAdmissionTest {
 
         assertThat(cluster.failure(call("POST", exec + "All", "")))
                 .hasMessageContaining("not today");
-        assertThat(questions.getFirst().path("dryRun").asBoolean(true)).isFalse();
+        assertThat(hook.questions().getFirst().path("dryRun").asBoolean(true)).isFalse();
     }
 
     @Test

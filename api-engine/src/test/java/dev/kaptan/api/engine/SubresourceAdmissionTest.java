@@ -7,11 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.auth.User;
 import dev.kaptan.api.engine.request.ApiResponse.Document;
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.Status;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,10 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.time.Clock;
 import java.util.Base64;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What webhooks and policies see of subresources that have a kind of their own. */
 class SubresourceAdmissionTest {
@@ -38,45 +34,33 @@ class SubresourceAdmissionTest {
     private static final String NAMED = "{\"metadata\": {\"name\": \"web\"}}";
     private static final String BINDING =
             "{\"metadata\": {\"name\": \"web\"}, \"target\": {\"name\": \"n1\"}}";
+    private static final String SPEC =
+            "{\"containers\": [{\"name\": \"main\", \"image\": \"nginx:1.27\"}]}";
     private static final String RULES =
             """
             [{"operations": ["%s"], "apiGroups": ["*"], "apiVersions": ["v1"], "resources": ["%s"]}]
             """;
 
-    private final List<ObjectNode> questions = new CopyOnWriteArrayList<>();
-    private final Clock clock = Clock.systemUTC();
-    private final TestServer cluster =
-            new TestServer(
-                    clock,
-                    new InMemoryKeyValueStore(clock),
-                    AdmissionConfig.BUILT_IN,
-                    (endpoint, json, timeout) -> answer(Json.parseObject(json)));
-
-    private volatile String response = "\"allowed\": true, \"warnings\": [\"seen\"]";
-
-    private byte[] answer(ObjectNode review) {
-        ObjectNode request = Json.ensureObject(review, "request");
-        questions.add(request);
-        return """
-        {"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1", "response":
-          {"uid": "%s", %s}}
-        """
-                .formatted(Json.text(request, "uid"), response)
-                .getBytes(UTF_8);
-    }
+    private final RecordingWebhook hook =
+            new RecordingWebhook("\"allowed\": true, \"warnings\": [\"seen\"]");
+    private final TestServer cluster = hook.server();
 
     @BeforeEach
     void fill() {
-        cluster.post(CORE + "serviceaccounts", "{\"metadata\": {\"name\": \"default\"}}");
-        String spec = "{\"containers\": [{\"name\": \"main\", \"image\": \"nginx:1.27\"}]}";
-        cluster.post(CORE + "pods", "{\"metadata\": {\"name\": \"web\"}, \"spec\": " + spec + "}");
+        addPod(CORE);
         cluster.post(
                 DEPLOYMENTS,
                 """
                 {"metadata": {"name": "web"}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web"}},
                   "template": {"metadata": {"labels": {"app": "web"}}, "spec": %s}}}
                 """
-                        .formatted(spec));
+                        .formatted(SPEC));
+    }
+
+    private void addPod(String namespace) {
+        cluster.post(namespace + "serviceaccounts", "{\"metadata\": {\"name\": \"default\"}}");
+        cluster.post(
+                namespace + "pods", "{\"metadata\": {\"name\": \"web\"}, \"spec\": " + SPEC + "}");
     }
 
     @AfterEach
@@ -103,8 +87,8 @@ class SubresourceAdmissionTest {
 
     private void patchingWebhook(String operation, String resource, String patch) {
         String encoded = Base64.getEncoder().encodeToString(patch.getBytes(UTF_8));
-        response =
-                "\"allowed\": true, \"patchType\": \"JSONPatch\", \"patch\": \"" + encoded + "\"";
+        hook.respond(
+                "\"allowed\": true, \"patchType\": \"JSONPatch\", \"patch\": \"" + encoded + "\"");
         webhook("mutating", operation, resource);
     }
 
@@ -134,8 +118,8 @@ class SubresourceAdmissionTest {
 
     /** The one question that was asked, as operation, resource and kind. */
     private String asked() {
-        assertThat(questions).hasSize(1);
-        ObjectNode question = questions.getFirst();
+        assertThat(hook.questions()).hasSize(1);
+        ObjectNode question = hook.questions().getFirst();
         assertThat(Json.text(question, "name")).isEqualTo("web");
         assertThat(Json.text(question, "object", "metadata", "namespace")).isEqualTo("default");
         assertThat(question.path("kind").path("kind"))
@@ -158,7 +142,7 @@ class SubresourceAdmissionTest {
         var answer = (Document) cluster.send(scale(SCALE, 5));
 
         assertThat(asked()).isEqualTo("UPDATE deployments/scale autoscaling/v1 Scale");
-        ObjectNode question = questions.getFirst();
+        ObjectNode question = hook.questions().getFirst();
         assertThat(Json.text(question, "options", "kind")).isEqualTo("UpdateOptions");
         assertThat(replicas(question.path("object"))).isEqualTo(5);
         assertThat(replicas(question.path("oldObject"))).isEqualTo(2);
@@ -236,8 +220,9 @@ class SubresourceAdmissionTest {
         var answer = (Document) cluster.send(call("POST", CORE + path, BINDING));
 
         assertThat(asked()).isEqualTo(expected);
-        assertThat(Json.text(questions.getFirst(), "object", "target", "name")).isEqualTo("n1");
-        assertThat(questions.getFirst().path("oldObject").isNull()).isTrue();
+        assertThat(Json.text(hook.questions().getFirst(), "object", "target", "name"))
+                .isEqualTo("n1");
+        assertThat(hook.questions().getFirst().path("oldObject").isNull()).isTrue();
         assertThat(answer.warnings()).containsExactly("seen");
     }
 
@@ -287,6 +272,32 @@ class SubresourceAdmissionTest {
                 .isEmpty();
     }
 
+    /** {@code kubectl drain} knows this refusal by its cause, and waits for the Pod to go. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    pods/web/binding              | {"metadata": {"name": "web"}, "target": {"name": "n1"}}
+                    pods/web/eviction             | {"metadata": {"name": "web"}}
+                    serviceaccounts/default/token | {"spec": {}}
+                    """)
+    void nothingIsCreatedInATerminatingNamespace(String path, String body) {
+        String ending = "/api/v1/namespaces/ending";
+        cluster.post("/api/v1/namespaces", "{\"metadata\": {\"name\": \"ending\"}}");
+        addPod(ending + "/");
+        ObjectNode pod = cluster.get(ending + "/pods/web");
+        cluster.delete(ending);
+
+        var refused = cluster.failure(call("POST", ending + "/" + path, body));
+
+        assertThat(refused.code()).isEqualTo(403);
+        assertThat(refused.status().details().causes())
+                .extracting(Status.Cause::reason)
+                .containsExactly("NamespaceTerminating");
+        assertThat(cluster.get(ending + "/pods/web")).isEqualTo(pod);
+    }
+
     @Test
     void aWebhookSeesAnEvictionBeingCreatedAndNoDeletion() {
         webhook("validating", "*", "*/*");
@@ -308,8 +319,8 @@ class SubresourceAdmissionTest {
                 POD + "/eviction?dryRun=All",
                 "{\"metadata\": {\"name\": \"web\"}, \"deleteOptions\": {}}");
 
-        assertThat(questions.getFirst().path("dryRun").asBoolean()).isTrue();
-        assertThat(Json.at(questions.getFirst(), "object", "deleteOptions", "dryRun"))
+        assertThat(hook.questions().getFirst().path("dryRun").asBoolean()).isTrue();
+        assertThat(Json.at(hook.questions().getFirst(), "object", "deleteOptions", "dryRun"))
                 .hasToString("[\"All\"]");
         assertThat(cluster.get(POD)).isEqualTo(before);
     }
@@ -317,7 +328,7 @@ class SubresourceAdmissionTest {
     /** Operators that move a Pod themselves answer so, and {@code kubectl drain} tries again. */
     @Test
     void anEvictionThatAWebhookRefusesWritesNothing() {
-        response = "\"allowed\": false, \"status\": {\"code\": 429, \"message\": \"migrating\"}";
+        hook.respond("\"allowed\": false, \"status\": {\"code\": 429, \"message\": \"migrating\"}");
         webhook("validating", "CREATE", "pods/eviction");
         ObjectNode before = cluster.get(POD);
 
