@@ -140,7 +140,10 @@ class FullDiskOfAMemberTest {
         group.restart("b");
         TestGroup.await("its log has failed", () -> !group.member("c").log().works());
         // b has not noticed yet, and its client must not be told that the disk is full.
-        var after = CompletableFuture.runAsync(() -> append("b", "after", 1));
+        // Not on the common pool, through which Ratis hands the entries of followers.
+        var after =
+                CompletableFuture.runAsync(
+                        () -> append("b", "after", 1), Thread::startVirtualThread);
         group.restart("a");
         after.join();
         Files.delete(hog);
