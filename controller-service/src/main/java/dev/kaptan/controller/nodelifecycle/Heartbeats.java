@@ -72,7 +72,7 @@ public final class Heartbeats {
     }
 
     /**
-     * Takes a sign of life.
+     * Takes a lease, which is a sign of life if it was renewed.
      *
      * @param token changes with every renewal
      */
@@ -81,6 +81,27 @@ public final class Heartbeats {
         if (before != null && (token == null || token.equals(before.token))) {
             return;
         }
+        heard(node, token, now);
+    }
+
+    /** Takes a status that the Node has written just now. */
+    synchronized void reported(String node, Instant now) {
+        var before = beats.get(node);
+        heard(node, before == null ? null : before.token, now);
+    }
+
+    /**
+     * Takes a Node whose status is of unknown age. Candidates follow leases alone, so a Node
+     * without one counts from now on. For any other this is no news.
+     */
+    synchronized void listed(String node, Instant now) {
+        var before = beats.get(node);
+        if (before == null || before.token == null) {
+            beats.put(node, new Beat(null, now));
+        }
+    }
+
+    private void heard(String node, @Nullable Object token, Instant now) {
         if (latest != null && latest.plus(longestPause).isBefore(now)) {
             unbrokenSince = now;
         }

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 
 /**
  * The loop over Nodes. It sleeps until the earliest moment at which a Node would count as lost; a
@@ -30,7 +31,6 @@ public final class NodeLifecycleController implements ControlLoop {
     private final EvictionTurns turns;
     private final Heartbeats heartbeats;
     private final Informer<Node> nodes;
-    private final Informer<Lease> leases;
     private final UnreadyPods unreadyPods;
     private final Controller<String> controller;
 
@@ -48,7 +48,7 @@ public final class NodeLifecycleController implements ControlLoop {
         this.heartbeats = heartbeats;
         controller = context.controllers().controller("node_lifecycle", WORKERS, this::reconcile);
         nodes = context.informers().of(Node.class);
-        leases = context.informers().of(Lease.class);
+        var leases = context.informers().of(Lease.class);
         var pods = context.informers().of(Pod.class).index(Index.podsByNode());
         unreadyPods = new UnreadyPods(context, pods.store());
         nodes.handle(new NodeHandler());
@@ -121,8 +121,8 @@ public final class NodeLifecycleController implements ControlLoop {
     private final class NodeHandler implements Handler<Node> {
         @Override
         public void added(Node node) {
-            note(node);
             var name = node.getMetadata().getName();
+            heartbeats.listed(name, now());
             context.events()
                     .normal(
                             node,
@@ -134,8 +134,11 @@ public final class NodeLifecycleController implements ControlLoop {
 
         @Override
         public void updated(Node before, Node after) {
-            note(after);
-            controller.queue().add(after.getMetadata().getName());
+            var name = after.getMetadata().getName();
+            if (isReport(before, after)) {
+                heartbeats.reported(name, now());
+            }
+            controller.queue().add(name);
         }
 
         @Override
@@ -144,14 +147,14 @@ public final class NodeLifecycleController implements ControlLoop {
         }
 
         /** An agent's status report is a sign of life as well; this controller's own is not. */
-        private void note(Node node) {
-            var ready = NodeTaints.condition(node, "Ready");
-            if (ready != null && !"Unknown".equals(ready.getStatus())) {
-                var name = node.getMetadata().getName();
-                if (leases.store().get(Heartbeats.LEASES, name) == null) {
-                    heartbeats.saw(name, ready.getLastHeartbeatTime(), now());
-                }
-            }
+        private static boolean isReport(Node before, Node after) {
+            var old = NodeTaints.condition(before, "Ready");
+            var ready = NodeTaints.condition(after, "Ready");
+            return ready != null
+                    && !"Unknown".equals(ready.getStatus())
+                    && (old == null
+                            || !Objects.equals(
+                                    old.getLastHeartbeatTime(), ready.getLastHeartbeatTime()));
         }
     }
 }
