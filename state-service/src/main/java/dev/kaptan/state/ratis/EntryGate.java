@@ -37,6 +37,7 @@ final class EntryGate implements InvocationHandler {
     private static final long PAUSE_MILLIS = 2_000;
 
     private final RaftServer server;
+    private final AppendOrder order;
     private final FreeSpace space;
     private final Consumer<RaftPeerId> waiting;
     private final AtomicLong underWay = new AtomicLong();
@@ -44,6 +45,7 @@ final class EntryGate implements InvocationHandler {
 
     private EntryGate(RaftServer server, FreeSpace space, Consumer<RaftPeerId> waiting) {
         this.server = server;
+        this.order = new AppendOrder(server);
         this.space = space;
         this.waiting = waiting;
     }
@@ -78,13 +80,13 @@ final class EntryGate implements InvocationHandler {
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
             throws IOException {
         if (request.getEntriesCount() == 0) {
-            return server.appendEntriesAsync(request);
+            return order.append(request);
         }
         long bytes = request.getSerializedSize();
         CompletableFuture<AppendEntriesReplyProto> answer = null;
         try {
             if (fits(underWay.addAndGet(bytes), bytes)) {
-                answer = server.appendEntriesAsync(request);
+                answer = order.append(request);
             }
         } finally {
             if (answer == null) {
@@ -96,10 +98,9 @@ final class EntryGate implements InvocationHandler {
                 : answer.whenComplete((reply, failure) -> underWay.addAndGet(-bytes));
     }
 
-    private CompletableFuture<AppendEntriesReplyProto> refuse(AppendEntriesRequestProto request)
-            throws IOException {
+    private CompletableFuture<AppendEntriesReplyProto> refuse(AppendEntriesRequestProto request) {
         waiting.accept(RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
-        return server.appendEntriesAsync(request.toBuilder().clearEntries().build())
+        return order.append(request.toBuilder().clearEntries().build())
                 .thenApplyAsync(
                         EntryGate::refused,
                         CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS));

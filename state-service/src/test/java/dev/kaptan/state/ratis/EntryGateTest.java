@@ -51,7 +51,8 @@ class EntryGateTest {
     void whatTheServerRefusesTakesNoRoom() throws IOException {
         paused = true;
         for (int i = 0; i < 20; i++) {
-            assertThatThrownBy(() -> gated.appendEntriesAsync(entry()))
+            assertThatThrownBy(gated.appendEntriesAsync(entry())::join)
+                    .cause()
                     .isInstanceOf(IOException.class)
                     .hasMessage("paused");
         }

@@ -29,14 +29,11 @@ import java.util.stream.Collectors;
 /**
  * Members that come back under their host name at another IP address, as the Pods of a StatefulSet
  * do. Nobody answers at the old address, and nobody refuses.
- *
- * <p>It runs only when it is named ({@code -Dit.test=ReplacedMembers}): it has failed once for a
- * reason that is not known yet (see {@code docs/coverage.md}).
  */
 @Tag("proof")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "127.0.0.2 is a loopback address on Linux only")
 @Timeout(600)
-class ReplacedMembers {
+class ReplacedMembersIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
