@@ -57,10 +57,15 @@ class ClientConnectorTest {
         }
     }
 
+    /**
+     * Each client begins a request, as real ones do. The kernel can drop a connection whose
+     * handshake crosses the closing of the port, and resets it only when data comes.
+     */
     private static void assertAllLeft(List<Socket> clients) throws IOException {
         for (var client : clients) {
             try (client) {
                 client.setSoTimeout(LONG_MILLIS);
+                client.getOutputStream().write('G');
                 assertThat(client.getInputStream().read()).isEqualTo(-1);
             } catch (SocketTimeoutException waiting) {
                 throw new AssertionError("a client waits for ever", waiting);
