@@ -54,9 +54,11 @@ class ClusterChangesTest {
             browser.awaitText("dialog", "The 2 are deleted");
             browser.click("dialog .danger");
             browser.awaitText(".list", "Nothing matches.");
-            assertThat(cluster.read(SETTINGS))
-                    .contains("three-" + attempt)
-                    .doesNotContain("two-" + attempt, "tier");
+            assertThat(cluster.read(SETTINGS)).doesNotContain("one-" + attempt, "two-" + attempt);
+            // The list may have labelled objects of an attempt that was given up.
+            assertThat(cluster.read(SETTINGS + "/three-" + attempt))
+                    .contains("\"uid\"", "three-" + attempt)
+                    .doesNotContain("tier");
         });
     }
 
@@ -78,7 +80,6 @@ class ClusterChangesTest {
                 """);
         cluster.visit((browser, attempt) -> {
             browser.open(cluster.page("/list/core/configmaps"));
-            browser.value("sessionStorage.clear()");
             browser.type("#token", "secret-1");
             browser.click(".sign-in button");
             browser.click("td [aria-label=shared]");

@@ -109,21 +109,20 @@ final class PageCluster implements AutoCloseable {
      */
     void visit(Visit visit) throws Exception {
         assumeTrue(Browser.installed(), "chromedriver is not installed");
+        int attempt = 0;
+        while (!succeeds(visit, attempt)) {
+            attempt++;
+        }
+    }
+
+    /** Each attempt has a new browser, which remembers no sign-in and no chosen namespace. */
+    private boolean succeeds(Visit visit, int attempt) throws Exception {
         try (var browser = new Browser(folder)) {
-            for (int attempt = 0; !succeeds(visit, browser, attempt); attempt++) {
-                browser.open(URI.create("about:blank"));
-            }
+            visit.with(browser, attempt);
             assertThat(browser.value("document.title")).isEqualTo("Kaptan");
             assertThat(browser.log())
                     .as("violations of the page's own policy")
                     .noneMatch(line -> line.contains("Content Security Policy"));
-        }
-    }
-
-    private static boolean succeeds(Visit visit, Browser browser, int attempt) throws Exception {
-        try {
-            visit.with(browser, attempt);
-            browser.log();
             return true;
         } catch (Browser.NetworkChangedException e) {
             return false;
