@@ -4,12 +4,10 @@ import dev.kaptan.etcd.api.ClusterGrpc;
 import dev.kaptan.etcd.api.MemberAddRequest;
 import dev.kaptan.etcd.api.MemberListRequest;
 import dev.kaptan.etcd.api.MemberRemoveRequest;
+import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
 
-import io.grpc.Grpc;
-import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import io.grpc.TlsChannelCredentials;
 
 import java.io.IOException;
 import java.net.URI;
@@ -23,8 +21,7 @@ public final class StoreMembers implements AutoCloseable {
 
     private static final long SECONDS = 15;
 
-    private final List<URI> uris;
-    private final List<ManagedChannel> channels = new ArrayList<>();
+    private final StoreClient store;
 
     /**
      * A member.
@@ -62,19 +59,7 @@ public final class StoreMembers implements AutoCloseable {
         if (tls == null || tls.identity() == null) {
             throw new IllegalArgumentException("members of a store are changed over TLS alone");
         }
-        var credentials =
-                TlsChannelCredentials.newBuilder()
-                        .trustManager(tls.ca().toFile())
-                        .keyManager(
-                                tls.identity().certificate().toFile(),
-                                tls.identity().key().toFile())
-                        .build();
-        uris = endpoints.uris();
-        for (var uri : uris) {
-            channels.add(
-                    Grpc.newChannelBuilderForAddress(uri.getHost(), uri.getPort(), credentials)
-                            .build());
-        }
+        store = StoreClient.of(endpoints);
     }
 
     /**
@@ -111,14 +96,14 @@ public final class StoreMembers implements AutoCloseable {
 
     private <T> T call(Function<ClusterGrpc.ClusterBlockingStub, T> call) {
         var reasons = new ArrayList<String>();
-        for (int i = 0; i < uris.size(); i++) {
+        for (var uri : store.uris()) {
             try {
                 return call.apply(
-                        ClusterGrpc.newBlockingStub(channels.get(i))
+                        ClusterGrpc.newBlockingStub(store.to(uri))
                                 .withDeadlineAfter(SECONDS, TimeUnit.SECONDS));
             } catch (StatusRuntimeException e) {
                 var text = e.getStatus().getDescription();
-                reasons.add(uris.get(i) + ": " + (text == null ? e.getStatus().getCode() : text));
+                reasons.add(uri + ": " + (text == null ? e.getStatus().getCode() : text));
             }
         }
         throw new MembersFailure(String.join("; ", reasons));
@@ -126,6 +111,6 @@ public final class StoreMembers implements AutoCloseable {
 
     @Override
     public void close() {
-        channels.forEach(ManagedChannel::shutdownNow);
+        store.close();
     }
 }

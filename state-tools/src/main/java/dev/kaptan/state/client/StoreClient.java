@@ -80,7 +80,8 @@ public final class StoreClient implements AutoCloseable {
         return found.getKvsCount() == 0 ? null : found.getKvs(0).getValue().toByteArray();
     }
 
-    List<URI> uris() {
+    /** The members that this client was given, in their order. */
+    public List<URI> uris() {
         return endpoints.uris();
     }
 
@@ -91,8 +92,8 @@ public final class StoreClient implements AutoCloseable {
                 .status(StatusRequest.getDefaultInstance());
     }
 
-    /** A channel to one member, whether it answers or not. */
-    ManagedChannel to(URI uri) {
+    /** A channel to one member, whether it answers or not; it ends with this client. */
+    public ManagedChannel to(URI uri) {
         return channels.computeIfAbsent(
                 uri,
                 each ->
