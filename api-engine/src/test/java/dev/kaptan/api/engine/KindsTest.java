@@ -11,6 +11,8 @@ import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -116,6 +118,32 @@ class KindsTest {
                                 "labels",
                                 "batch.kubernetes.io/job-name"))
                 .isEqualTo(Json.text(job, "metadata", "name"));
+    }
+
+    /** The rows are what kube-apiserver 1.34 answers. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {}        | {}        | true
+                    {}        | {"a":"b"} | true
+                    {"a":"b"} | {"a":"b"} | false
+                    {"c":"d"} | {}        | false
+                    """)
+    void givesAJobWithoutLabelsAllThoseOfItsPods(String own, String ofPods, boolean given) {
+        String body =
+                """
+                {"metadata":{"generateName":"j-","labels":%s},"spec":{"template":{
+                  "metadata":{"labels":%s},
+                  "spec":{"restartPolicy":"Never","containers":[{"name":"c","image":"busybox"}]}}}}
+                """;
+        ObjectNode job =
+                cluster.post("/apis/batch/v1/namespaces/default/jobs", body.formatted(own, ofPods));
+        var template = Json.at(job, "spec", "template", "metadata", "labels");
+        assertThat(template.has("job-name")).isTrue();
+        assertThat(Json.at(job, "metadata", "labels").toString())
+                .isEqualTo(given ? template.toString() : own);
     }
 
     @Test

@@ -55,6 +55,9 @@ final class WriteSteps {
             allocate(prepared);
             validate(prepared);
             draft.view().validate(admission, prepared.admission());
+            if (prepared.part() == Part.MAIN) {
+                prepared.kind().strategy().canonicalize(prepared.object());
+            }
             Written written = write(prepared);
             if (written instanceof Written.Done) {
                 effects.keep();

@@ -68,6 +68,12 @@ public interface KindStrategy {
         return List.of();
     }
 
+    /**
+     * Gives an object that was found valid the form in which it is stored. Changes {@code object};
+     * is not called for writes to subresources.
+     */
+    default void canonicalize(ObjectNode object) {}
+
     /** Texts for Warning headers on writes that succeed. */
     default List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
         return List.of();

@@ -30,11 +30,28 @@ public final class JobStrategy extends SpecStatusStrategy {
         if (!(job.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        JsonNode labels = Json.at(spec, "template", "metadata", "labels");
+        shareLabels(job);
+        JobDefaults.applyToJob(spec);
+    }
+
+    /**
+     * A Job without labels has those of its template. As upstream, both are one map until the Job
+     * is stored, so that the Job gets the labels which are generated for the template.
+     */
+    private static void shareLabels(ObjectNode job) {
+        JsonNode labels = Json.at(job, "spec", "template", "metadata", "labels");
         if (!labels.isEmpty() && Json.at(job, "metadata", "labels").isEmpty()) {
+            Json.ensureObject(job, "metadata").set("labels", labels);
+        }
+    }
+
+    /** The generated labels may be the first that the template has. */
+    @Override
+    public void canonicalize(ObjectNode job) {
+        shareLabels(job);
+        if (Json.at(job, "metadata", "labels") instanceof ObjectNode labels) {
             Json.ensureObject(job, "metadata").set("labels", labels.deepCopy());
         }
-        JobDefaults.applyToJob(spec);
     }
 
     @Override
