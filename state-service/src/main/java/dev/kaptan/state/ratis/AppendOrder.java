@@ -5,6 +5,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -59,9 +60,27 @@ final class AppendOrder {
         return heartbeat.toBuilder().clearPreviousLog().build();
     }
 
+    /**
+     * A request commits no further than the entries that it shows to be the leader's (Raft figure
+     * 2). Where it names no previous entry, Ratis 3.3 counts as if it named that at index 0. It
+     * then commits one entry too many.
+     */
+    private static AppendEntriesRequestProto withinItsEntries(AppendEntriesRequestProto request) {
+        if (request.hasPreviousLog()) {
+            return request;
+        }
+        long last =
+                request.getEntriesCount() == 0
+                        ? RaftLog.INVALID_LOG_INDEX
+                        : request.getEntriesList().getLast().getIndex();
+        return request.toBuilder()
+                .setLeaderCommit(Math.min(request.getLeaderCommit(), last))
+                .build();
+    }
+
     private CompletableFuture<AppendEntriesReplyProto> handOver(AppendEntriesRequestProto request) {
         try {
-            return server.appendEntriesAsync(request);
+            return server.appendEntriesAsync(withinItsEntries(request));
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

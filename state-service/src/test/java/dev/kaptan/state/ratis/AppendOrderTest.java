@@ -121,6 +121,37 @@ class AppendOrderTest {
     }
 
     @Test
+    void aHeartbeatThatNamesNoEntryCommitsNone() throws IOException {
+        send(request(1, 0, 0).clearPreviousLog().setLeaderCommit(0));
+        assertThat(answers.removeFirst().join().getResult()).isEqualTo(AppendResult.SUCCESS);
+        assertThat(log.getLastCommittedIndex()).isNegative();
+
+        gated.appendEntriesAsync(request(1, 1, 0).setLeaderCommit(0).build()).join();
+        assertThat(log.getLastCommittedIndex()).isZero();
+    }
+
+    @Test
+    void aHeartbeatBesideEntriesDoesNotCommitTheFirstEntry() throws IOException {
+        var heartbeat = request(1, 1, 0).setLeaderCommit(0).build();
+        CompletableFuture<AppendEntriesReplyProto> beside;
+        try (var _ = log.readLock()) {
+            send(request(1, 1, 1));
+            beside = gated.appendEntriesAsync(heartbeat);
+        }
+        assertThat(beside.join().getResult()).isEqualTo(AppendResult.SUCCESS);
+        assertThat(acknowledged()).containsExactly(1L);
+        assertThat(log.getLastCommittedIndex()).isNegative();
+    }
+
+    @Test
+    void entriesFromTheStartOfTheLogCommitNoneAfterThem() throws IOException {
+        gated.appendEntriesAsync(request(1, 1, 2).build()).join();
+        send(request(1, 0, 1).clearPreviousLog().setLeaderCommit(2));
+        assertThat(acknowledged()).containsExactly(0L);
+        assertThat(log.getLastCommittedIndex()).isZero();
+    }
+
+    @Test
     void aRequestThatFailsKeepsNoOtherWaiting() throws IOException {
         var ofAnotherGroup = request(1, 1, 1);
         ofAnotherGroup.getServerRequestBuilder().setRaftGroupId(proto(RaftGroupId.randomId()));
