@@ -4,15 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.Samples;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.patch.MergePatch;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tools.jackson.databind.node.ObjectNode;
+
+import java.util.stream.Collectors;
 
 class JobTest {
 
     private static final String TEMPLATE =
             "template: {spec: {restartPolicy: Never, containers: [{name: c, image: busybox}]}}";
+    private static final String LABELLED =
+            TEMPLATE.replace("template: {", "template: {metadata: {labels: {a: b}}, ");
 
     private static ObjectNode job(String spec) {
         ObjectNode job =
@@ -46,13 +53,10 @@ class JobTest {
 
     @Test
     void refusesASelectorOfTheClientsOwnUnlessItIsManual() {
-        String labelled =
-                "template: {metadata: {labels: {a: b}}, spec: {restartPolicy: Never, containers:"
-                        + " [{name: c, image: busybox}]}}";
         String own = "selector: {matchLabels: {a: b}}, ";
-        assertThat(Samples.objections(job(own + labelled)))
+        assertThat(Samples.objections(job(own + LABELLED)))
                 .contains("`selector` not auto-generated");
-        assertThat(Samples.objections(job("manualSelector: true, " + own + labelled))).isEmpty();
+        assertThat(Samples.objections(job("manualSelector: true, " + own + LABELLED))).isEmpty();
     }
 
     @Test
@@ -64,15 +68,115 @@ class JobTest {
                                 + " \"OnFailure\", \"Never\"");
     }
 
+    /** The rows are what kube-apiserver 1.34 answers. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    true  | {matchLabels: {a: b}}                                       |
+                    true  | {}                                                          |
+                    true  | {matchLabels: {a: x}}                                       | spec.template.metadata.labels
+                    true  | {matchExpressions: [{key: a, operator: NotIn, values: [b]}]} | spec.template.metadata.labels
+                    true  | {matchExpressions: [{key: a, operator: In}]}                | spec.selector.matchExpressions[0].values
+                    true  |                                                             | spec.selector spec.template.metadata.labels
+                    false | {matchLabels: {a: x}}                                       | spec.selector spec.template.metadata.labels
+                    false | {matchExpressions: [{key: c, operator: DoesNotExist}]}      |
+                    """)
+    void selectsThePodsThatItMakes(boolean manual, String selector, String refused) {
+        String own = selector == null ? "" : "selector: %s, ".formatted(selector);
+        ObjectNode job = job("manualSelector: %s, %s%s".formatted(manual, own, LABELLED));
+        assertThat(fields(Samples.objections(job))).isEqualTo(refused);
+    }
+
+    /** As kube-apiserver 1.34, but for resources, which may change since 1.36. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {"metadata":{"labels":{"a":null,"n":"m"},"annotations":{"a":"b"}}} |
+                    {"metadata":{"labels":{"job-name":null}}} | spec.template.metadata.labels[job-name]
+                    {"metadata":{"labels":{"batch.kubernetes.io/job-name":"x"}}} | spec.template.metadata.labels[batch.kubernetes.io/job-name]
+                    {"metadata":{"labels":{"batch.kubernetes.io/controller-uid":null}}} | spec.template.metadata.labels[batch.kubernetes.io/controller-uid] spec.template.metadata.labels
+                    {"metadata":{"name":"x"}} | spec.template
+                    {"spec":{"nodeSelector":{"a":"b"},"tolerations":[{"operator":"Exists"}],"schedulingGates":[{"name":"g"}]}} |
+                    {"spec":{"affinity":{"nodeAffinity":{"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":1,"preference":{}}]}}}} |
+                    {"spec":{"affinity":{"podAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":[{"topologyKey":"a"}]}}}} | spec.template
+                    {"spec":{"containers":[{"name":"c","image":"busybox","resources":{"requests":{"cpu":"1"}}}]}} |
+                    {"spec":{"containers":[{"name":"c","image":"nginx"}]}} | spec.template
+                    {"spec":{"priorityClassName":"x"}} | spec.template
+                    """)
+    void takesOtherPlacesAndResourcesWhileItIsSuspended(String change, String refused) {
+        ObjectNode old = job("suspend: true, " + LABELLED);
+        ObjectNode job = patched(old, "{\"template\":%s}".formatted(change));
+        assertThat(fields(Samples.objections(job, old))).isEqualTo(refused);
+        if (refused == null) {
+            assertThat(Samples.objections(old, job)).as("and back").isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    false | {} | spec.template
+                    true  | {} |
+                    true  | {"startTime":"2026-01-01T00:00:00Z"} | spec.template
+                    true  | {"startTime":"2026-01-01T00:00:00Z","conditions":[{"type":"Suspended","status":"False"}]} | spec.template
+                    true  | {"startTime":"2026-01-01T00:00:00Z","conditions":[{"type":"Suspended","status":"True"}],"active":1} | spec.template
+                    true  | {"startTime":"2026-01-01T00:00:00Z","conditions":[{"type":"Suspended","status":"True"}]} |
+                    """)
+    void changesItsTemplateOnlyAtRest(boolean suspend, String status, String refused) {
+        ObjectNode old = job("suspend: %s, %s".formatted(suspend, TEMPLATE));
+        old.set("status", Json.parse(status));
+        ObjectNode job = patched(old, "{\"template\":{\"spec\":{\"nodeSelector\":{\"a\":\"b\"}}}}");
+        assertThat(fields(Samples.objections(job, old))).isEqualTo(refused);
+    }
+
     @Test
-    void changesItsTemplateOnlyBeforeItFirstRuns() {
-        ObjectNode running = job(TEMPLATE);
-        ObjectNode changed = job(TEMPLATE.replace("busybox", "nginx"));
-        assertThat(Samples.objections(changed, running))
-                .startsWith("spec.template: Invalid value")
-                .endsWith("field is immutable");
-        ObjectNode suspended = job("suspend: true, " + TEMPLATE);
-        assertThat(Samples.objections(changed, suspended)).isEmpty();
+    void keepsWhatItsOwnSelectorNeeds() {
+        ObjectNode old =
+                job(
+                        "suspend: true, manualSelector: true, selector: {matchLabels: {a: b}}, "
+                                + LABELLED);
+        var relabelled = patched(old, "{\"template\":{\"metadata\":{\"labels\":{\"a\":\"c\"}}}}");
+        assertThat(Samples.objections(relabelled, old))
+                .isEqualTo(
+                        "spec.template.metadata.labels: Invalid value: {\"a\":\"c\"}: `selector`"
+                            + " does not match template `labels`");
+        assertThat(Samples.objections(patched(old, "{\"manualSelector\":false}"), old).lines())
+                .containsExactly(
+                        "spec.template.metadata.labels[controller-uid]: Required value: must be"
+                            + " 'u-1'",
+                        "spec.template.metadata.labels[job-name]: Required value: must be 'j'",
+                        "spec.selector: Invalid value: {\"matchLabels\":{\"a\":\"b\"}}: `selector`"
+                            + " not auto-generated");
+    }
+
+    @Test
+    void canBeDeletedWhereItWasStoredWithASelectorThatSelectsNothing() {
+        ObjectNode old = job("manualSelector: true, selector: {matchLabels: {a: x}}, " + LABELLED);
+        ObjectNode job = old.deepCopy();
+        Json.ensureObject(old, "metadata").putArray("finalizers").add("foregroundDeletion");
+        assertThat(Samples.objections(job, old)).isEmpty();
+    }
+
+    private static ObjectNode patched(ObjectNode job, String spec) {
+        return Samples.defaulted(
+                MergePatch.apply(job.deepCopy(), Json.parse("{\"spec\":%s}".formatted(spec)))
+                        .toString());
+    }
+
+    /** The fields that are objected to, or null. */
+    private static String fields(String objections) {
+        return objections.isEmpty()
+                ? null
+                : objections
+                        .lines()
+                        .map(line -> line.split(": ")[0])
+                        .collect(Collectors.joining(" "));
     }
 
     @Test

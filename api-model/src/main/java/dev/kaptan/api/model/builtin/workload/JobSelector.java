@@ -1,6 +1,9 @@
 package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.meta.LabelSelectorRules;
+import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
@@ -12,9 +15,7 @@ import java.util.List;
 final class JobSelector {
 
     private static final String UID = "batch.kubernetes.io/controller-uid";
-    private static final List<String> UID_LABELS = List.of("controller-uid", UID);
-    private static final List<String> NAME_LABELS =
-            List.of("job-name", "batch.kubernetes.io/job-name");
+    private static final String NAME = "batch.kubernetes.io/job-name";
 
     private JobSelector() {}
 
@@ -28,48 +29,76 @@ final class JobSelector {
             return;
         }
         ObjectNode labels = Json.ensureObject(job, "spec", "template", "metadata", "labels");
-        NAME_LABELS.forEach(label -> putMissing(labels, label, Json.text(job, "metadata", "name")));
-        String uid = Json.text(job, "metadata", "uid");
-        UID_LABELS.forEach(label -> putMissing(labels, label, uid));
-        putMissing(Json.ensureObject(job, "spec", "selector", "matchLabels"), UID, uid);
+        ObjectNode generated = generatedLabels(job);
+        generated.forEachEntry(labels::putIfAbsent);
+        Json.ensureObject(job, "spec", "selector", "matchLabels")
+                .putIfAbsent(UID, generated.get(UID));
     }
 
-    private static void putMissing(ObjectNode labels, String label, String value) {
-        if (!labels.has(label)) {
-            labels.put(label, value);
-        }
-    }
-
-    /** Refuses a selector or labels of the client's own where the server was to make them. */
+    /** The selector selects the Job's Pods, and is the server's unless the Job says otherwise. */
     static void validate(ObjectNode job, FieldErrors errors) {
-        if (manual(job)) {
-            return;
+        validate(job, true, errors);
+    }
+
+    /**
+     * As {@link #validate}, where an update changes the selector or what it selects. A Job that was
+     * stored before there was this check can so still lose its finalizers.
+     */
+    static void validateUpdate(ObjectNode job, ObjectNode old, FieldErrors errors) {
+        JsonNode before = labels(old);
+        if (manual(job) != manual(old)
+                || !selector(job).equals(selector(old))
+                || !SameMeaning.of(labels(job), before)) {
+            validate(job, before.has(UID) && before.has(NAME), errors);
         }
+    }
+
+    private static void validate(ObjectNode job, boolean withPrefixed, FieldErrors errors) {
+        if (selector(job).isMissingNode()) {
+            errors.required("spec.selector");
+        } else if (!manual(job)) {
+            isGenerated(job, withPrefixed, errors);
+        }
+        SelectorRules.selectsTemplate(job.path("spec"), errors);
+    }
+
+    private static void isGenerated(ObjectNode job, boolean withPrefixed, FieldErrors errors) {
+        ObjectNode expected = generatedLabels(job);
+        if (!withPrefixed) {
+            expected.remove(List.of(UID, NAME));
+        }
+        JsonNode labels = labels(job);
+        for (var label : expected.properties()) {
+            String path = "spec.template.metadata.labels[%s]".formatted(label.getKey());
+            String detail = "must be '%s'".formatted(label.getValue().asString());
+            if (!labels.has(label.getKey())) {
+                errors.required(path, detail);
+            } else if (!labels.get(label.getKey()).equals(label.getValue())) {
+                errors.invalidValue(path, labels, detail);
+            }
+        }
+        var malformed = new FieldErrors();
+        LabelSelectorRules.check(selector(job), "spec.selector", malformed);
+        if (malformed.isEmpty() && !LabelSelector.of(selector(job)).matches(expected)) {
+            errors.invalidValue("spec.selector", selector(job), "`selector` not auto-generated");
+        }
+    }
+
+    private static ObjectNode generatedLabels(ObjectNode job) {
         String uid = Json.text(job, "metadata", "uid");
         String name = Json.text(job, "metadata", "name");
-        JsonNode labels = Json.at(job, "spec", "template", "metadata", "labels");
-        UID_LABELS.forEach(label -> requireLabel(labels, label, uid, errors));
-        NAME_LABELS.forEach(label -> requireLabel(labels, label, name, errors));
-        JsonNode selector = Json.at(job, "spec", "selector");
-        boolean generated =
-                selector.path("matchExpressions").isEmpty()
-                        && selector.path("matchLabels").properties().stream()
-                                .allMatch(label ->
-                                        UID_LABELS.contains(label.getKey())
-                                                && label.getValue().asString("").equals(uid));
-        if (!generated) {
-            errors.invalidValue("spec.selector", selector, "`selector` not auto-generated");
-        }
+        return Json.object()
+                .put("controller-uid", uid)
+                .put("job-name", name)
+                .put(UID, uid)
+                .put(NAME, name);
     }
 
-    private static void requireLabel(
-            JsonNode labels, String label, String value, FieldErrors errors) {
-        String found = labels.path(label).asString("");
-        if (!found.equals(value)) {
-            errors.invalid(
-                    "spec.template.metadata.labels." + label,
-                    found,
-                    "must be '%s'".formatted(value));
-        }
+    private static JsonNode selector(ObjectNode job) {
+        return Json.at(job, "spec", "selector");
+    }
+
+    private static JsonNode labels(ObjectNode job) {
+        return Json.at(job, "spec", "template", "metadata", "labels");
     }
 }

@@ -65,9 +65,6 @@ public final class JobStrategy extends SpecStatusStrategy {
         var errors = new FieldErrors();
         JobSelector.validate(job, errors);
         JobSpecRules.validate(job.path("spec"), "spec", errors);
-        if (Json.at(job, "spec", "selector").isMissingNode()) {
-            errors.required("spec.selector");
-        }
         hostNames(job, errors);
         return errors.causes();
     }
@@ -92,13 +89,14 @@ public final class JobStrategy extends SpecStatusStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode job, ObjectNode old) {
         var errors = new FieldErrors();
+        JobSelector.validateUpdate(job, old, errors);
         JobSpecRules.validate(job.path("spec"), "spec", errors);
         hostNames(job, errors);
         var fixed = new ArrayList<>(IMMUTABLE);
         if (!scalesByCompletions(job)) {
             fixed.add("completions");
         }
-        if (!mayBeMoved(old)) {
+        if (!SuspendedTemplate.allowsChange(job, old)) {
             fixed.add("template");
         }
         for (String field : fixed) {
@@ -115,12 +113,6 @@ public final class JobStrategy extends SpecStatusStrategy {
         JsonNode spec = job.path("spec");
         return spec.path("completionMode").asString("").equals("Indexed")
                 && spec.path("completions").equals(spec.path("parallelism"));
-    }
-
-    /** A suspended Job that never ran may still be given other places and resources (KEP-2926). */
-    private static boolean mayBeMoved(ObjectNode old) {
-        return Json.at(old, "spec", "suspend").asBoolean(false)
-                && Json.text(old, "status", "startTime").isEmpty();
     }
 
     @Override

@@ -26,17 +26,20 @@ final class SelectorRules {
         if (empty) {
             errors.invalidValue(PATH, selector, "empty selector is invalid for deployment");
         }
+        selectsTemplate(spec, errors);
+    }
+
+    /**
+     * The selector is well formed and selects the template's labels; a missing one selects none.
+     */
+    static void selectsTemplate(JsonNode spec, FieldErrors errors) {
+        JsonNode selector = spec.path("selector");
         var wrong = new FieldErrors();
         LabelSelectorRules.check(selector, PATH, wrong);
         errors.addAll(wrong.causes());
-        if (wrong.isEmpty() && !empty) {
-            match(spec, selector, errors);
-        }
-    }
-
-    private static void match(JsonNode spec, JsonNode selector, FieldErrors errors) {
         JsonNode labels = Json.at(spec, "template", "metadata", "labels");
-        if (!LabelSelector.of(selector).matches(labels)) {
+        if (wrong.isEmpty()
+                && (selector.isMissingNode() || !LabelSelector.of(selector).matches(labels))) {
             errors.invalidValue(
                     "spec.template.metadata.labels",
                     labels.isMissingNode() ? "null" : labels,
