@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.net.InetAddress;
@@ -16,6 +18,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /** What {@code ./kaptan up} does by itself, with a build that has no classes and ends at once. */
@@ -28,7 +32,11 @@ class LauncherIT {
     @TempDir private Path directory;
 
     private String up() {
-        return Command.of("./kaptan", "up", "--data-dir", directory.resolve("data").toString())
+        return up("data");
+    }
+
+    private String up(String data) {
+        return Command.of("./kaptan", "up", "--data-dir", directory.resolve(data).toString())
                 .in(TestCluster.ROOT)
                 .with(
                         Map.of(
@@ -49,6 +57,22 @@ class LauncherIT {
         Thread.sleep(10);
         Files.createFile(library);
         assertThat(up()).contains(TRAINS);
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "flock is on Linux only")
+    void clustersThatStartTogetherMakeOneCache() throws Exception {
+        Files.createDirectories(directory.resolve("dist/lib"));
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var starts =
+                    Stream.of("a", "b", "c", "d")
+                            .map(data -> CompletableFuture.supplyAsync(() -> up(data), threads))
+                            .toList();
+            assertThat(starts.stream().map(CompletableFuture::join))
+                    .allMatch(words -> words.contains("kaptan: it did not start"))
+                    .filteredOn(words -> words.contains(TRAINS))
+                    .hasSize(1);
+        }
     }
 
     private static Command.Result launcher(Map<String, String> environment, String... words) {
