@@ -66,6 +66,7 @@ class CompanyNetworkIT {
                         """);
         var variables = new HashMap<>(network.variables());
         variables.put("XDG_CACHE_HOME", directory.resolve("cache").toString());
+        variables.put("MAVEN_OPTS", ""); // the build that runs this test may name other authorities
         Command.of(
                         "tools/maven",
                         "-B",
