@@ -145,14 +145,14 @@ class JobTest {
         assertThat(Samples.objections(relabelled, old))
                 .isEqualTo(
                         "spec.template.metadata.labels: Invalid value: {\"a\":\"c\"}: `selector`"
-                            + " does not match template `labels`");
+                                + " does not match template `labels`");
         assertThat(Samples.objections(patched(old, "{\"manualSelector\":false}"), old).lines())
                 .containsExactly(
                         "spec.template.metadata.labels[controller-uid]: Required value: must be"
-                            + " 'u-1'",
+                                + " 'u-1'",
                         "spec.template.metadata.labels[job-name]: Required value: must be 'j'",
                         "spec.selector: Invalid value: {\"matchLabels\":{\"a\":\"b\"}}: `selector`"
-                            + " not auto-generated");
+                                + " not auto-generated");
     }
 
     @Test
