@@ -136,6 +136,14 @@ class JobTest {
     }
 
     @Test
+    void callsTheTemplateOfARunningJobImmutable() {
+        ObjectNode changed = job(TEMPLATE.replace("busybox", "nginx"));
+        assertThat(Samples.objections(changed, job(TEMPLATE)))
+                .startsWith("spec.template: Invalid value")
+                .endsWith("field is immutable");
+    }
+
+    @Test
     void keepsWhatItsOwnSelectorNeeds() {
         ObjectNode old =
                 job(
@@ -156,7 +164,7 @@ class JobTest {
     }
 
     @Test
-    void canBeDeletedWhereItWasStoredWithASelectorThatSelectsNothing() {
+    void mayLoseItsFinalizersWhereItWasStoredWithASelectorThatSelectsNothing() {
         ObjectNode old = job("manualSelector: true, selector: {matchLabels: {a: x}}, " + LABELLED);
         ObjectNode job = old.deepCopy();
         Json.ensureObject(old, "metadata").putArray("finalizers").add("foregroundDeletion");
