@@ -76,13 +76,18 @@ class ProxyTest {
         void hold(InputStream in, OutputStream out) throws Exception;
     }
 
-    /** Answers one request to a path below the proxy. */
-    private void serve(String path, Conversation conversation) {
+    /** Leads a path below the proxy to the port of {@link #server}. */
+    private void route(String path) {
         engine.on(
                 PROXY + path,
                 request ->
                         new ApiResponse.Proxy(
                                 false, "127.0.0.1", server.getLocalPort(), null, PROXY, path));
+    }
+
+    /** Answers one request to a path below the proxy. */
+    private void serve(String path, Conversation conversation) {
+        route(path);
         Thread.startVirtualThread(() -> {
             try (var socket = server.accept()) {
                 var in = new BufferedInputStream(socket.getInputStream());
@@ -262,7 +267,7 @@ class ProxyTest {
 
     @Test
     void saysThatNothingListens() throws Exception {
-        serve("/", (in, out) -> {});
+        route("/"); // a thread in accept() would keep the closed port open for a moment
         server.close();
         var answer = gateway.get(gateway.admin(), PROXY + "/");
         assertThat(answer.statusCode()).isEqualTo(503);

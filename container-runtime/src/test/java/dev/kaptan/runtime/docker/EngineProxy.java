@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.docker;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ final class EngineProxy implements AutoCloseable {
     private final Path engine;
     private final Set<SocketChannel> connections = ConcurrentHashMap.newKeySet();
     private volatile ServerSocketChannel server;
+    private volatile Thread accepting;
 
     EngineProxy(Path socket, String dockerHost) throws IOException {
         this.socket = socket;
@@ -34,11 +36,17 @@ final class EngineProxy implements AutoCloseable {
         var opened = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         opened.bind(UnixDomainSocketAddress.of(socket));
         server = opened;
-        Thread.startVirtualThread(() -> accept(opened));
+        accepting = Thread.startVirtualThread(() -> accept(opened));
     }
 
     void kill() throws IOException {
         server.close();
+        try {
+            accepting.join(); // it may still take a connection, which has to end with the others
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
         for (SocketChannel connection : connections) {
             connection.close();
         }

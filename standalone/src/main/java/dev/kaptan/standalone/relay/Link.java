@@ -36,7 +36,7 @@ record Link(URI server, Socket client, Socket upstream) {
         }
     }
 
-    private static void join(Thread other) {
+    static void join(Thread other) {
         try {
             other.join();
         } catch (InterruptedException e) {

@@ -105,6 +105,9 @@ public final class ServerRelay implements AutoCloseable {
                 prefer(server);
                 links.add(link);
                 link.run(() -> links.remove(link));
+                if (listening.isClosed()) {
+                    link.close(); // it came too late for close()
+                }
                 return;
             } catch (IOException e) {
                 LOG.debug("{} does not answer: {}", server, e.getMessage());
@@ -147,11 +150,13 @@ public final class ServerRelay implements AutoCloseable {
         }
     }
 
+    /** Ends all connections. The port refuses new ones when this returns. */
     @Override
     public void close() throws IOException {
         listening.close();
         probing.interrupt();
         accepting.interrupt();
+        Link.join(accepting); // a closed socket listens until the thread in accept() has left it
         links.forEach(Link::close);
     }
 }

@@ -1,12 +1,14 @@
 package dev.kaptan.standalone.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -33,12 +35,19 @@ class ServerRelayTest {
 
     /** Greets everybody with its name, and leaves connections open. */
     private final class Server {
-        final ServerSocket socket;
+        private final ServerSocket socket;
+        private final Thread greeting;
 
         Server(String name) throws IOException {
             socket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
             open.add(socket);
-            Thread.ofVirtual().start(() -> greet(name));
+            greeting = Thread.ofVirtual().start(() -> greet(name));
+        }
+
+        /** A closed socket listens until the thread in {@code accept()} has left it. */
+        void stop() throws IOException, InterruptedException {
+            socket.close();
+            greeting.join();
         }
 
         private void greet(String name) {
@@ -75,40 +84,28 @@ class ServerRelayTest {
         return new String(socket.getInputStream().readNBytes(1), StandardCharsets.US_ASCII);
     }
 
-    /**
-     * The system may take a connection for a socket that is being closed, and end it, or still hand
-     * it over.
-     */
-    private String nextGreeting(ServerRelay relay, String old) throws IOException {
-        var heard = old;
-        for (int tries = 0; tries < 100 && (heard.isEmpty() || heard.equals(old)); tries++) {
-            heard = greeting(connect(relay));
-        }
-        return heard;
-    }
-
     @Test
-    void aDeadServerIsPassedOver() throws IOException {
+    void aDeadServerIsPassedOver() throws Exception {
         var first = new Server("1");
         var second = new Server("2");
         var relay = relay(NEVER, first, second);
         assertThat(greeting(connect(relay))).isEqualTo("1");
-        first.socket.close();
-        assertThat(nextGreeting(relay, "1")).isEqualTo("2");
+        first.stop();
+        assertThat(greeting(connect(relay))).isEqualTo("2");
         assertThat(relay.servers()).containsExactly(second.address(), first.address());
     }
 
     /** A machine without power says nothing to those who wait for it. */
     @Test
-    void connectionsToAServerThatVanishedAreClosed() throws IOException {
+    void connectionsToAServerThatVanishedAreClosed() throws Exception {
         var first = new Server("1");
         var second = new Server("2");
         var relay = relay(SOON, first, second);
         var waiting = connect(relay);
         assertThat(greeting(waiting)).isEqualTo("1");
-        first.socket.close(); // its connections stay open
+        first.stop(); // its connections stay open
         assertThat(greeting(waiting)).isEmpty();
-        assertThat(nextGreeting(relay, "1")).isEqualTo("2");
+        assertThat(greeting(connect(relay))).isEqualTo("2");
     }
 
     @Test
@@ -123,10 +120,23 @@ class ServerRelayTest {
     }
 
     @Test
-    void whereNobodyAnswersTheConnectionEnds() throws IOException {
+    void whereNobodyAnswersTheConnectionEnds() throws Exception {
         var only = new Server("1");
         var relay = relay(NEVER, only);
-        only.socket.close();
+        only.stop();
         assertThat(greeting(connect(relay))).isEmpty();
+    }
+
+    @Test
+    void aClosedRelayHasGivenItsPortBack() throws IOException {
+        var only = new Server("1");
+        for (int round = 0; round < 300; round++) {
+            var relay = relay(NEVER, only);
+            try (var client = connect(relay)) {
+                assertThat(greeting(client)).isEqualTo("1");
+                relay.close();
+            }
+            assertThatExceptionOfType(ConnectException.class).isThrownBy(() -> connect(relay));
+        }
     }
 }
