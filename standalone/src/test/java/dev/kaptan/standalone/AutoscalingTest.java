@@ -103,6 +103,7 @@ class AutoscalingTest {
                 .horizontalPodAutoscalers()
                 .inNamespace("default")
                 .withName("busy")
+                .unlock()
                 .edit(found -> {
                     found.getSpec()
                             .getMetrics()

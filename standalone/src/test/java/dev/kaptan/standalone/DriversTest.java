@@ -242,6 +242,7 @@ class DriversTest {
         client.persistentVolumeClaims()
                 .inNamespace("default")
                 .withName(name)
+                .unlock()
                 .edit(claim ->
                         new PersistentVolumeClaimBuilder(claim)
                                 .editSpec()
@@ -256,6 +257,7 @@ class DriversTest {
                 all -> all.contains("ExternalExpanding"));
         client.persistentVolumes()
                 .withName("pv-" + name)
+                .unlock()
                 .edit(volume -> {
                     volume.getSpec().setCapacity(java.util.Map.of("storage", new Quantity("2Gi")));
                     return volume;
@@ -270,7 +272,8 @@ class DriversTest {
                                         .endCondition()
                                         .endStatus()
                                         .build())
-                        .updateStatus();
+                        .unlock()
+                        .patchStatus();
         assertThat(pending.getStatus().getCapacity())
                 .as("the file system has not grown yet")
                 .containsEntry("storage", new Quantity("1Gi"));

@@ -58,6 +58,9 @@ public final class IngressRequests implements Benchmark {
         var directory = Files.createTempDirectory("kaptan-ingress");
         int port = WebServer.freePort();
         int second = WebServer.freePort();
+        while (second == port) {
+            second = WebServer.freePort();
+        }
         try (var pods = WebServer.pods(program, sub(directory, "pods"), port, second);
                 var listening = new WebClients(pods, 1);
                 var kaptan = WebServer.own(port, second);

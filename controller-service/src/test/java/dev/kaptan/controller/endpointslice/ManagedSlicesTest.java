@@ -72,6 +72,7 @@ class ManagedSlicesTest {
     private void relabel(EndpointSlice slice, String label, String value) {
         cluster.client
                 .resource(slice)
+                .unlock()
                 .edit(each -> {
                     each.getMetadata().getLabels().put(label, value);
                     return each;

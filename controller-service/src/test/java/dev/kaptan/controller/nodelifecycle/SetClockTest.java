@@ -65,6 +65,7 @@ class SetClockTest {
         cluster.client
                 .nodes()
                 .withName("n")
+                .unlock() // the controller writes taints meanwhile
                 .editStatus(node ->
                         new NodeBuilder(node)
                                 .withNewStatus()

@@ -73,6 +73,7 @@ class TakeOverTest {
         cluster.client
                 .nodes()
                 .withName("n")
+                .unlock()
                 .editStatus(node -> {
                     node.getStatus()
                             .getConditions()

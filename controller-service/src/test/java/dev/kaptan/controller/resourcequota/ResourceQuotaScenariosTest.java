@@ -154,6 +154,7 @@ class ResourceQuotaScenariosTest {
                 .resourceQuotas()
                 .inNamespace("default")
                 .withName("q")
+                .unlock()
                 .edit(quota -> {
                     quota.getSpec()
                             .setHard(

@@ -69,6 +69,7 @@ class StatefulSetScenariosTest {
                 .statefulSets()
                 .inNamespace("default")
                 .withName("db")
+                .unlock()
                 .edit(set -> change.apply(new StatefulSetBuilder(set)).build());
     }
 

@@ -38,7 +38,6 @@ class HealthChecksTest {
     @Test
     void balancersLearnWhetherThisHostHasEndpoints() throws Exception {
         int port = freePort();
-        int other = freePort();
         try (var checks = new HealthChecks()) {
             checks.follow(SERVICE, port, 1);
             var healthy = ask(port);
@@ -54,6 +53,7 @@ class HealthChecksTest {
             checks.follow(SERVICE, port, 0);
             assertThat(ask(port).statusCode()).isEqualTo(503);
 
+            int other = freePort(); // only now: a port that is not in use may come twice
             checks.follow(SERVICE, other, 2);
             assertThat(ask(other).statusCode()).isEqualTo(200);
             assertThatThrownBy(() -> ask(port)).isInstanceOf(ConnectException.class);
