@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.ByteArrayOutputStream;
@@ -82,12 +83,25 @@ class ProtobufAnswersTest {
     @Test
     void aListIsTheSameAsInJson() {
         ObjectNode list = read(CORE + "ConfigMapList", get(CONFIG_MAPS + "?limit=1", PROTOBUF));
-        ObjectNode json = server.get(CONFIG_MAPS + "?limit=1");
+        // The server writes by itself, too, and a token holds the second in which it was made.
+        String revision = list.path("metadata").path("resourceVersion").asString();
+        ObjectNode json =
+                server.get(
+                        CONFIG_MAPS
+                                + "?limit=1&resourceVersionMatch=Exact&resourceVersion="
+                                + revision);
+        assertThat(followToken(list)).isNotEmpty().isEqualTo(followToken(json));
         json.path("items")
                 .forEach(item -> ((ObjectNode) item).remove(List.of("apiVersion", "kind")));
         assertThat(list).isEqualTo(json);
         assertThat(list.path("items")).hasSize(1);
         assertThat(list.path("metadata").path("remainingItemCount").asInt()).isPositive();
+    }
+
+    /** Takes the token out of a page, and returns the items that it leads to. */
+    private static JsonNode followToken(ObjectNode page) {
+        String token = page.withObjectProperty("metadata").remove("continue").asString();
+        return server.get(CONFIG_MAPS + "?continue=" + token).path("items");
     }
 
     @Test
