@@ -155,7 +155,7 @@ class CustomKindsTest {
                 .contains("application/merge-patch+json")
                 .doesNotContain("strategic-merge-patch");
         cluster.delete(Definitions.PATH + "/crontabs.example.com");
-        definitions.awaitFailure("/apis/example.com", 404);
+        definitions.awaitCode("/apis/example.com", 404);
         assertThat(cluster.get("/openapi/v3").path("paths").toString())
                 .isNotEqualTo(hash)
                 .doesNotContain("example.com");

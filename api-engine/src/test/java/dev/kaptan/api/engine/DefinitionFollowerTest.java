@@ -65,12 +65,12 @@ class DefinitionFollowerTest {
         try (var other = new TestServer(Clock.systemUTC(), cluster.store)) {
             definitions.serve(Definitions.definition("crontabs"));
             var there = new Definitions(other);
-            there.awaitFailure(objects("crontabs"), 200);
+            there.awaitCode(objects("crontabs"), 200);
             cluster.post(objects("crontabs"), "{\"metadata\":{\"name\":\"a\"}}");
             other.delete(Definitions.PATH + "/crontabs.example.com");
             definitions.awaitGone("crontabs.example.com");
-            definitions.awaitFailure(objects("crontabs"), 404);
-            there.awaitFailure(objects("crontabs"), 404);
+            definitions.awaitCode(objects("crontabs"), 404);
+            there.awaitCode(objects("crontabs"), 404);
         }
     }
 
@@ -92,7 +92,7 @@ class DefinitionFollowerTest {
         ObjectNode definition = cluster.get(path);
         Json.objectsAt(definition, "spec", "versions").getFirst().put("served", false);
         cluster.put(path, definition);
-        definitions.awaitFailure(objects("crontabs"), 404);
+        definitions.awaitCode(objects("crontabs"), 404);
         cluster.delete(path);
         definitions.awaitGone("crontabs.example.com");
         definitions.serve(Definitions.definition("crontabs"));
@@ -138,7 +138,7 @@ class DefinitionFollowerTest {
                 } else if (random.nextInt(3) == 0) {
                     cluster.delete(Definitions.PATH + "/" + name);
                     definitions.awaitGone(name);
-                    definitions.awaitFailure(objects(plural), 404);
+                    definitions.awaitCode(objects(plural), 404);
                     expected.remove(plural);
                 } else if (random.nextBoolean()) {
                     cluster.post(objects(plural), "{\"metadata\":{\"generateName\":\"o-\"}}");

@@ -79,11 +79,11 @@ final class Definitions {
     }
 
     void awaitGone(String name) {
-        awaitFailure(PATH + "/" + name, 404);
+        awaitCode(PATH + "/" + name, 404);
     }
 
-    /** Waits until a GET fails with a code. */
-    void awaitFailure(String path, int code) {
+    /** Waits until a GET is answered with a code. */
+    void awaitCode(String path, int code) {
         long end = System.nanoTime() + LONGEST_WAIT;
         while (codeOf(path) != code) {
             if (System.nanoTime() > end) {

@@ -73,7 +73,11 @@ class RequestFuzzTest {
             corpus = Json.parse(file.readAllBytes());
         }
         try (var cluster = new TestServer()) {
-            new Definitions(cluster).serve(Definitions.definition("crontabs"));
+            var definitions = new Definitions(cluster);
+            definitions.serve(Definitions.definition("crontabs"));
+            // The server writes this one by itself, which must not look like a refusal's write.
+            definitions.awaitCode(
+                    "/apis/apiregistration.k8s.io/v1/apiservices/v1.example.com", 200);
             corpus.forEach(entry -> ensure(cluster, entry));
             for (int round = 0; System.nanoTime() < end; round++) {
                 var entry = (ObjectNode) corpus.get(random.nextInt(corpus.size()));
