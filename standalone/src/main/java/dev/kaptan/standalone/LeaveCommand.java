@@ -1,6 +1,7 @@
 package dev.kaptan.standalone;
 
 import dev.kaptan.standalone.join.ControlPlane;
+import dev.kaptan.standalone.members.Departure;
 import dev.kaptan.standalone.members.MembersFailure;
 import dev.kaptan.standalone.members.StoreMembers;
 import dev.kaptan.standalone.pki.ClusterPki;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.Callable;
 
@@ -25,8 +27,21 @@ final class LeaveCommand implements Callable<Integer> {
     @Option(names = "--state-port", defaultValue = "" + ClusterOptions.DEFAULT_STATE_PORT)
     private int statePort;
 
+    private final Duration patience;
+
+    LeaveCommand() {
+        this(Duration.ofMinutes(1));
+    }
+
+    /**
+     * @param patience with a store that refuses
+     */
+    LeaveCommand(Duration patience) {
+        this.patience = patience;
+    }
+
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         var plane = ControlPlane.read(dataDirectory);
         if (plane == null) {
             return 0;
@@ -37,23 +52,26 @@ final class LeaveCommand implements Callable<Integer> {
         uris.addAll(plane.others());
         var pki = new ClusterPki(dataDirectory, Clock.systemUTC());
         try (var store = new StoreMembers(ClusterOptions.store(uris, pki))) {
-            var members = store.list();
-            for (var member : members) {
-                if (members.size() > 1
-                        && plane.address().equals(URI.create(member.peerUrl()).getHost())) {
-                    store.remove(member.id());
-                }
-            }
-            return 0;
-        } catch (MembersFailure e) {
-            if (plane.others().isEmpty()) {
+            if (plane.others().isEmpty() && !answers(store)) {
                 return 0; // nobody ever joined
             }
+            new Departure(store).from(plane.address(), patience);
+            return 0;
+        } catch (MembersFailure e) {
             throw new IllegalArgumentException(
                     "the other machines cannot let this one go without its vote: start it with"
                             + " ./kaptan up and reset it then, or say ./kaptan reset --force where"
-                            + " they are gone for good",
+                            + " they are gone for good (%s)".formatted(e.getMessage()),
                     e);
+        }
+    }
+
+    private static boolean answers(StoreMembers store) {
+        try {
+            store.list();
+            return true;
+        } catch (MembersFailure stopped) {
+            return false;
         }
     }
 }

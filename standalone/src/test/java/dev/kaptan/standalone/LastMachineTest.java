@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -50,7 +51,7 @@ class LastMachineTest {
         int free = SparePorts.find(1).state();
 
         ALONE.expectingOthers(free).write(directory);
-        assertThat(run(new LeaveCommand(), "--state-port", "" + free)).isNotZero();
+        assertThat(run(new LeaveCommand(Duration.ZERO), "--state-port", "" + free)).isNotZero();
         ALONE.write(directory);
         assertThat(run(new LeaveCommand(), "--state-port", "" + free)).isZero();
     }
