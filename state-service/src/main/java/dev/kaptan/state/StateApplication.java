@@ -77,8 +77,17 @@ public class StateApplication {
      * with a one-line message that says why the start failed and what to do.
      */
     public static ConfigurableApplicationContext start(String... args) {
+        return start(message -> {}, args);
+    }
+
+    /** As {@link #start(String...)}, and reports the progress of a long log replay. */
+    public static ConfigurableApplicationContext start(StartupProgress progress, String... args) {
         try {
-            return application().registerShutdownHook(false).run(args);
+            return application()
+                    .initializers(context ->
+                            context.getBeanFactory().registerSingleton("startupProgress", progress))
+                    .registerShutdownHook(false)
+                    .run(args);
         } catch (RuntimeException e) {
             throw new IllegalStateException(StartFailure.describe(e), e);
         }

@@ -9,9 +9,11 @@ import dev.kaptan.state.node.StateNode;
 import dev.kaptan.state.ratis.ClusterRefusedException;
 import dev.kaptan.state.ratis.OtherClusterException;
 import dev.kaptan.state.ratis.PeerPortTakenException;
+import dev.kaptan.state.ratis.ReplayStalledException;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -32,10 +34,13 @@ class StateConfiguration {
 
     @Bean(destroyMethod = "close")
     StateNode stateNode(
-            StateProperties properties, Environment environment, PrometheusMeterRegistry meters) {
+            StateProperties properties,
+            Environment environment,
+            PrometheusMeterRegistry meters,
+            ObjectProvider<StartupProgress> progress) {
         try {
             return new StateNode(
-                    engine(properties, environment),
+                    engine(properties, environment, progress.getIfAvailable(() -> message -> {})),
                     Settings.grpc(properties),
                     Settings.retention(properties),
                     meters::scrape);
@@ -44,9 +49,10 @@ class StateConfiguration {
         }
     }
 
-    private static Engine engine(StateProperties properties, Environment environment) {
+    private static Engine engine(
+            StateProperties properties, Environment environment, StartupProgress progress) {
         return properties.engine().equalsIgnoreCase(StateProperties.RATIS)
-                ? new RatisEngine(Settings.log(properties))
+                ? new RatisEngine(Settings.log(properties), progress::report)
                 : EnginePlugin.named(properties.engine())
                         .engine(properties, Binder.get(environment));
     }
@@ -94,6 +100,13 @@ class StateConfiguration {
         if (failure instanceof ClusterRefusedException) {
             return new InvalidSettingException(
                     "initial-cluster", String.valueOf(failure.getMessage()), failure);
+        }
+        if (failure instanceof ReplayStalledException) {
+            return new InvalidSettingException(
+                    "data-dir",
+                    failure.getMessage()
+                            + "; check the host's disk and free memory, then start again",
+                    failure);
         }
         if (failure.getCause() instanceof BindException) {
             return new InvalidSettingException(

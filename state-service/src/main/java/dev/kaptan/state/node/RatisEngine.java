@@ -2,17 +2,31 @@ package dev.kaptan.state.node;
 
 import dev.kaptan.state.lease.LeaderLeases;
 import dev.kaptan.state.lease.Lessor;
-import dev.kaptan.state.log.ReplicatedLog;
+import dev.kaptan.state.log.LogException;
 import dev.kaptan.state.ratis.DirectoryLock;
 import dev.kaptan.state.ratis.RatisLog;
 import dev.kaptan.state.ratis.RatisSettings;
 import dev.kaptan.state.store.StoreMachine;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 
-/** A member of a Raft group with a data directory of its own. */
-public record RatisEngine(RatisSettings settings) implements Engine {
+/**
+ * A member of a Raft group with a data directory of its own.
+ *
+ * @param progress receives a message every few seconds while a single member replays its log
+ */
+public record RatisEngine(RatisSettings settings, Consumer<String> progress) implements Engine {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RatisEngine.class);
+
+    public RatisEngine(RatisSettings settings) {
+        this(settings, message -> {});
+    }
 
     @Override
     public Running start(StoreMachine machine) throws IOException {
@@ -23,7 +37,7 @@ public record RatisEngine(RatisSettings settings) implements Engine {
         machine.answerWith(question -> LeaderLeases.answer(lessor, question));
         var lock = new DirectoryLock(settings.directory());
         try {
-            var log = new RatisLog<>(settings, machine);
+            var log = new RatisLog<>(settings, machine, progress);
             return new Running(log, new LeaderLeases(lessor, log), () -> end(log, lock));
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -31,7 +45,22 @@ public record RatisEngine(RatisSettings settings) implements Engine {
         }
     }
 
-    private static void end(ReplicatedLog<?> log, DirectoryLock lock) {
+    /**
+     * Lets the next start of a single member replay nothing. One of several members takes none: a
+     * snapshot needs a quorum, and their start does not wait for the replay.
+     */
+    private static void snapshotBeforeStop(RatisLog<?> log) {
+        if (log.works() && log.alone() && log.hasEntriesAfterSnapshot()) {
+            try {
+                log.snapshot();
+            } catch (LogException e) { // the log still holds every entry
+                LOG.warn("no snapshot was taken before the stop: {}", e.getMessage());
+            }
+        }
+    }
+
+    private static void end(RatisLog<?> log, DirectoryLock lock) {
+        snapshotBeforeStop(log);
         log.close();
         try {
             lock.close();

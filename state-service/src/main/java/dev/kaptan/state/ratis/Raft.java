@@ -39,6 +39,10 @@ record Raft(RaftServer.Division division) {
         return division.getInfo().isLeaderReady();
     }
 
+    long lastIndex() {
+        return Math.max(0, division.getRaftLog().getNextIndex() - 1);
+    }
+
     long committed() {
         return division.getRaftLog().getLastCommittedIndex();
     }

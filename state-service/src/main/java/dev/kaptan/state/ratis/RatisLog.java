@@ -22,11 +22,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** A member of a Raft group; an entry counts once a majority has synced it to disk. */
@@ -34,9 +33,6 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
     private static final Duration ADMISSION = Duration.ofSeconds(30);
-
-    /** A busy machine takes longer to load classes than a write may take. */
-    private static final long START_MINUTES = 1;
 
     /** How long after its deadline an unanswered entry may be given up. */
     private static final long EXPIRY_MILLIS = 500;
@@ -69,13 +65,20 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private final LogThreads threads = new LogThreads();
     private volatile boolean closed;
 
+    /** Reports the progress of a long recovery in the log only. */
+    public RatisLog(RatisSettings settings, ReplicatedMachine<R> machine) throws IOException {
+        this(settings, machine, message -> {});
+    }
+
     /**
      * Recovers what the directory holds; a single member has applied all of it when this returns,
      * others wait for a leader with the first call that needs one.
      *
+     * @param progress receives a message every few seconds while a single member replays its log
      * @throws IOException if the directory cannot be used or is damaged, or the peers refuse
      */
-    public RatisLog(RatisSettings settings, ReplicatedMachine<R> machine) throws IOException {
+    public RatisLog(RatisSettings settings, ReplicatedMachine<R> machine, Consumer<String> progress)
+            throws IOException {
         this.settings = settings;
         this.identity = new Identity(settings.clusterToken());
         var group = identity.group();
@@ -142,7 +145,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
                             barrier::await,
                             settings.requestTimeout());
             service.answerWith(handler);
-            awaitLeader();
+            awaitLeader(progress.andThen(LOG::info));
         } catch (CompletionException e) {
             close();
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
@@ -249,6 +252,11 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     @Override
     public boolean alone() {
         return raft.alone();
+    }
+
+    /** Whether a start would have to replay entries that no snapshot covers. */
+    public boolean hasEntriesAfterSnapshot() {
+        return snapshots.hasNewEntries();
     }
 
     /** A leader transfers leadership first, so that clients notice no gap. */
@@ -387,14 +395,15 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
     }
 
-    private void awaitLeader() throws IOException {
-        if (!alone()) {
-            return;
-        }
-        try {
-            adapter.leading().get(START_MINUTES, TimeUnit.MINUTES);
-        } catch (InterruptedException | ExecutionException | TimeoutException e) {
-            throw new IOException("the single member did not become leader in time", e);
+    private void awaitLeader(Consumer<String> progress) throws IOException {
+        if (alone()) {
+            new LogReplay(
+                            adapter.progress()::index,
+                            raft.lastIndex(),
+                            this::works,
+                            progress,
+                            System::nanoTime)
+                    .await(adapter.leading());
         }
     }
 

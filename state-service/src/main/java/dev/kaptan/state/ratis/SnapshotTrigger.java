@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
@@ -46,11 +47,13 @@ final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoClose
     private final AtomicReference<@Nullable CompletableFuture<Void>> demanded =
             new AtomicReference<>();
 
-    /** Touched by the applying thread only, as are the next two. */
+    /** Touched by the applying thread only, as is the next one. */
     private long bytes;
 
-    private long entries;
     private long since;
+
+    /** Written by the applying thread only. */
+    private final AtomicLong entries = new AtomicLong();
 
     private final AtomicBoolean writing = new AtomicBoolean();
     private volatile long lastSize;
@@ -79,19 +82,24 @@ final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoClose
         return written;
     }
 
+    /** Whether entries were applied that no complete snapshot covers. */
+    boolean hasNewEntries() {
+        return entries.get() > 0 || writing.get() || failed;
+    }
+
     @Override
     public void applied(TermIndex position, int entryBytes, Snapshots snapshots, Purge purge) {
         bytes += entryBytes;
         // Skips empty entries, which Raft and this log write by themselves: a member without writes
         // takes no snapshots.
-        entries += entryBytes == 0 ? 0 : 1;
+        entries.addAndGet(entryBytes == 0 ? 0 : 1);
         var demand = demanded.getAndSet(null);
         if (demand == null && !isDue()) {
             return;
         }
         writing.set(true);
         bytes = 0;
-        entries = 0;
+        entries.set(0);
         since = nanoClock.getAsLong();
         var frozen = machine.freeze();
         try {
@@ -108,14 +116,14 @@ final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoClose
     }
 
     private boolean isDue() {
-        if (entries == 0 || writing.get()) {
+        if (entries.get() == 0 || writing.get()) {
             return false;
         }
         long now = nanoClock.getAsLong();
         if (failed) {
             return now - failedAt >= PAUSE_NANOS;
         }
-        return policy.due(bytes, entries, now - since, lastSize);
+        return policy.due(bytes, entries.get(), now - since, lastSize);
     }
 
     private void write(

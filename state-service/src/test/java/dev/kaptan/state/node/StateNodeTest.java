@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -17,6 +18,27 @@ class StateNodeTest {
     private static final int LEASES = 500;
 
     @TempDir private Path directory;
+
+    @Test
+    void aCleanStopTakesASnapshotFromWhichTheNextStartContinues() throws Exception {
+        long applied;
+        try (var running = TestNode.start(directory)) {
+            running.node().store().execute(new Command.LeaseGrant(1, 3600));
+            applied = running.node().store().status().appliedIndex();
+        }
+
+        try (var files = Files.walk(directory)) {
+            assertThat(
+                            files.map(file -> file.getFileName().toString())
+                                    .filter(name -> name.matches("snapshot\\.\\d+_\\d+"))
+                                    .map(name -> Long.parseLong(name.split("_")[1])))
+                    .singleElement()
+                    .matches(index -> index >= applied, "covers entry " + applied);
+        }
+        try (var again = TestNode.start(directory)) {
+            assertThat(again.node().leases()).isOne();
+        }
+    }
 
     @Test
     void endsInOneEntryWhatExpiresAtOnceAndCountsIt() throws Exception {
