@@ -20,17 +20,22 @@ public final class HeapKeeper implements AutoCloseable {
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     private final Thread thread;
 
-    private HeapKeeper() {
-        thread = WaitingThreads.builder().name("heap-keeper").start(this::keep);
+    private HeapKeeper(HeapReturn initial) {
+        thread = WaitingThreads.builder().name("heap-keeper").start(() -> keep(initial));
     }
 
     public static HeapKeeper start() {
-        return new HeapKeeper();
+        return new HeapKeeper(HeapReturn.initial());
     }
 
-    private void keep() {
+    /** For a process whose pauses no peer notices: returns memory from a heap of any size. */
+    public static HeapKeeper startWithoutPeers() {
+        return new HeapKeeper(HeapReturn.withoutPeers());
+    }
+
+    private void keep(HeapReturn initial) {
         try {
-            for (var state = HeapReturn.initial(); ; state = check(state)) {
+            for (var state = initial; ; state = check(state)) {
                 Thread.sleep(EVERY);
             }
         } catch (InterruptedException stopping) {

@@ -9,8 +9,8 @@ import java.time.Duration;
  * collections, and an idle process never needs one.
  *
  * <p>A collection is due once the process is idle, again after {@link #LATER}, and then only if the
- * heap has grown. It takes a fifth of a second. Heaps above {@link #LARGEST_BYTES} are left alone:
- * during a longer pause, peers could take the process for dead.
+ * heap has grown. It takes a fifth of a second. A process with peers leaves a heap above {@link
+ * #LARGEST_BYTES} alone: during a longer pause, they could consider it dead.
  */
 final class HeapReturn {
 
@@ -25,6 +25,7 @@ final class HeapReturn {
     /** Quiet is less than a twentieth of a core; at rest it is about a hundredth. */
     private static final int QUIET_FRACTION = 20;
 
+    private final long largestBytes;
     private final long bytesAtRest;
     private final @Nullable Sample last;
 
@@ -40,7 +41,9 @@ final class HeapReturn {
      */
     record Sample(long committedBytes, long cpuNanos, long nanos) {}
 
-    private HeapReturn(long bytesAtRest, @Nullable Sample last, @Nullable Long againAt) {
+    private HeapReturn(
+            long largestBytes, long bytesAtRest, @Nullable Sample last, @Nullable Long againAt) {
+        this.largestBytes = largestBytes;
         this.bytesAtRest = bytesAtRest;
         this.last = last;
         this.againAt = againAt;
@@ -48,20 +51,26 @@ final class HeapReturn {
 
     /** Nothing was seen yet; what the start has left behind counts as grown. */
     static HeapReturn initial() {
-        return new HeapReturn(0, null, null);
+        return new HeapReturn(LARGEST_BYTES, 0, null, null);
+    }
+
+    /** As {@link #initial}, for a process whose pauses no peer notices. */
+    static HeapReturn withoutPeers() {
+        return new HeapReturn(Long.MAX_VALUE, 0, null, null);
     }
 
     /** Whether to collect now. */
     boolean due(Sample now) {
         return last != null
                 && now.cpuNanos() - last.cpuNanos() < (now.nanos() - last.nanos()) / QUIET_FRACTION
-                && now.committedBytes() <= LARGEST_BYTES
+                && now.committedBytes() <= largestBytes
                 && (hasGrown(now) || againAt != null && now.nanos() - againAt >= 0);
     }
 
     /** After a look that found nothing due. */
     HeapReturn seen(Sample now) {
-        return new HeapReturn(Math.min(bytesAtRest, now.committedBytes()), now, againAt);
+        return new HeapReturn(
+                largestBytes, Math.min(bytesAtRest, now.committedBytes()), now, againAt);
     }
 
     /**
@@ -71,7 +80,7 @@ final class HeapReturn {
      */
     HeapReturn returned(Sample before, Sample after) {
         Long later = hasGrown(before) ? after.nanos() + LATER.toNanos() : null;
-        return new HeapReturn(after.committedBytes(), after, later);
+        return new HeapReturn(largestBytes, after.committedBytes(), after, later);
     }
 
     private boolean hasGrown(Sample now) {

@@ -100,6 +100,12 @@ class HeapReturnTest {
     }
 
     @Test
+    void aProcessWithoutPeersReturnsAHeapOfAnySize() {
+        var state = HeapReturn.withoutPeers().seen(after(20, 4000));
+        assertThat(state.due(after(1, 4000))).isTrue();
+    }
+
+    @Test
     void aHeapThatTakesLongToCollectIsLeftAlone() {
         var state = HeapReturn.initial().seen(after(20, 900));
         assertThat(state.due(after(1, 769))).isFalse();
