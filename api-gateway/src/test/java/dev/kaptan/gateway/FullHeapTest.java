@@ -39,7 +39,7 @@ class FullHeapTest {
             var refused = create(gateway, MAPS, "{\"metadata\":{\"name\":\"a\"}}");
             assertThat(refused.statusCode()).isEqualTo(429);
             assertThat(refused.headers().firstValue("Retry-After")).isPresent();
-            assertThat(refused.body()).contains("memory is nearly full of objects");
+            assertThat(refused.body()).contains("memory is nearly full of objects", "--memory");
             assertThat(create(gateway, LEASES, "{\"metadata\":{\"name\":\"a\"}}").statusCode())
                     .isEqualTo(201);
             assertThat(gateway.get(gateway.admin(), MAPS).statusCode()).isEqualTo(200);

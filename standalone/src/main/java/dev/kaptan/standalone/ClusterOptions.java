@@ -152,6 +152,20 @@ record ClusterOptions(
                 controlPlane);
     }
 
+    ClusterOptions withNodes(int count) {
+        return new ClusterOptions(
+                dataDirectory,
+                port,
+                statePort,
+                stateMembers,
+                count,
+                engine,
+                services,
+                etcd,
+                advertiseAddress,
+                controlPlane);
+    }
+
     List<String> nodeNames() {
         if (controlPlane != null && controlPlane.node() != null) {
             return List.of(controlPlane.node());

@@ -1,9 +1,11 @@
 package dev.kaptan.standalone;
 
 import dev.kaptan.service.HeapKeeper;
+import dev.kaptan.standalone.datadir.DataLayout;
 import dev.kaptan.standalone.join.ControlPlane;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.Subjects;
+import dev.kaptan.standalone.supervisor.Heartbeat;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
 import dev.kaptan.state.client.StoreReport;
@@ -46,12 +48,13 @@ final class ClusterProcess {
      * @throws StartFailure if the cluster does not become ready
      */
     void run(WhenReady whenReady) throws IOException, InterruptedException {
-        try (var directory = DataDirectory.open(options.dataDirectory())) {
+        try (var directory = DataDirectory.open(options.dataDirectory());
+                var heartbeat = Heartbeat.start()) {
             ListenPorts.requireFree(options);
             var pki = prepare(directory);
             try (var engine = EngineStart.of(options);
                     var requests = ClusterRequests.of(directory.path())) {
-                var next = serve(pki, engine, requests, whenReady);
+                var next = serve(pki, engine, requests, heartbeat, whenReady);
                 while (next != null) {
                     var answer = carryOut(next, requests);
                     next =
@@ -59,6 +62,7 @@ final class ClusterProcess {
                                     pki,
                                     engine,
                                     requests,
+                                    heartbeat,
                                     (keys, readiness) -> {
                                         whenReady.ready(keys, readiness);
                                         answer.run();
@@ -118,14 +122,18 @@ final class ClusterProcess {
             var loaded = snapshots().load(request.name(), load.revision());
             return () -> requests.succeeded(request, loaded);
         } catch (IOException | RuntimeException e) {
-            new StagedDirectories(options.dataDirectory()).finish();
+            new StagedDirectories(options.dataDirectory(), DataLayout.STORES).finish();
             return () -> requests.refused(request, e);
         }
     }
 
     /** Runs the services until they are to end, or to go on with another state. */
     private @Nullable Next serve(
-            ClusterPki pki, EngineStart engine, ClusterRequests requests, WhenReady whenReady)
+            ClusterPki pki,
+            EngineStart engine,
+            ClusterRequests requests,
+            Heartbeat heartbeat,
+            WhenReady whenReady)
             throws IOException, InterruptedException {
         var start = Instant.now();
         var next = new AtomicReference<@Nullable Next>();
@@ -136,7 +144,12 @@ final class ClusterProcess {
                 engine.await();
                 whenReady.ready(pki, Readiness.await(pki, options, start));
             });
-            try (var keeper = HeapKeeper.start()) {
+            try (var keeper =
+                            options.controlPlane() == null
+                                    ? HeapKeeper.startWithoutPeers()
+                                    : HeapKeeper.start();
+                    var liveness = new ApiLiveness(pki.kubeconfig("kubeconfig"));
+                    var probe = heartbeat.require(liveness)) {
                 stop.orUntil(() -> next.set(answer(pki, requests, cluster)));
             }
             rememberOthers(cluster);
@@ -238,7 +251,8 @@ final class ClusterProcess {
      * @throws StartFailure if it does not start
      */
     void runStore(WhenStoreServes whenServes) throws IOException, InterruptedException {
-        try (var directory = DataDirectory.open(options.dataDirectory())) {
+        try (var directory = DataDirectory.open(options.dataDirectory());
+                var heartbeat = Heartbeat.start()) {
             var pki = prepare(directory);
             try (var store = StandaloneCluster.startStore(options, pki)) {
                 whenServes.serves(options.store(pki));
@@ -251,7 +265,7 @@ final class ClusterProcess {
 
     /** A restore that was interrupted is brought to its end before anything looks at the store. */
     private ClusterPki prepare(DataDirectory directory) throws IOException {
-        new StagedDirectories(directory.path()).finish();
+        new StagedDirectories(directory.path(), DataLayout.STORES).finish();
         var pki = certificates(directory);
         stop.sendAtExit();
         return pki;

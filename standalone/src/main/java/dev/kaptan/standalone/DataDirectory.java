@@ -1,12 +1,13 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.standalone.datadir.DataFormat;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -23,10 +24,11 @@ final class DataDirectory implements AutoCloseable {
 
     /**
      * @throws StartFailure if it cannot be written or another process holds it
+     * @throws IllegalArgumentException if it is not Kaptan's, see {@link DataFormat#claim}
      */
     static DataDirectory open(Path path) {
         try {
-            Files.createDirectories(path);
+            DataFormat.claim(path);
             var channel =
                     FileChannel.open(
                             path.resolve("lock"),
@@ -43,13 +45,7 @@ final class DataDirectory implements AutoCloseable {
             }
             return new DataDirectory(path, channel);
         } catch (IOException e) {
-            throw new StartFailure(
-                    "the data directory "
-                            + path
-                            + " cannot be written ("
-                            + e.getMessage()
-                            + "): make it writable, or choose another --data-dir",
-                    e);
+            throw new StartFailure(DataFormat.unwritable(path, e), e);
         }
     }
 

@@ -1,39 +1,33 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.Setting;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
 
-import picocli.CommandLine.Option;
-
 import java.net.URI;
-import java.nio.file.Path;
-import java.util.List;
+import java.util.stream.Stream;
 
 /** Options for an external etcd, named as kube-apiserver names them. */
 final class EtcdOptions {
 
-    @Option(names = "--etcd-servers", split = ",")
-    private List<URI> servers = List.of();
-
-    @Option(names = "--etcd-cafile")
-    private @Nullable Path ca;
-
-    @Option(names = "--etcd-certfile")
-    private @Nullable Path certificate;
-
-    @Option(names = "--etcd-keyfile")
-    private @Nullable Path key;
+    private EtcdOptions() {}
 
     /** Null without {@code --etcd-servers}: the cluster runs a store of its own. */
-    @Nullable StoreEndpoints endpoints() {
-        if (servers.isEmpty()) {
+    static @Nullable StoreEndpoints endpoints(ClusterConfig config) {
+        var servers = config.get(Setting.ETCD_SERVERS);
+        var ca = config.path(Setting.ETCD_CAFILE);
+        var certificate = config.path(Setting.ETCD_CERTFILE);
+        var key = config.path(Setting.ETCD_KEYFILE);
+        if (servers == null) {
             if (ca != null || certificate != null || key != null) {
                 throw new IllegalArgumentException(
                         "--etcd-cafile, --etcd-certfile and --etcd-keyfile need --etcd-servers");
             }
             return null;
         }
-        return StoreEndpoints.of(servers, ca, certificate, key);
+        return StoreEndpoints.of(
+                Stream.of(servers.split(",")).map(URI::create).toList(), ca, certificate, key);
     }
 }

@@ -1,10 +1,14 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.Setting;
 import dev.kaptan.standalone.join.ControlPlane;
 import dev.kaptan.standalone.members.Departure;
 import dev.kaptan.standalone.members.MembersFailure;
 import dev.kaptan.standalone.members.StoreMembers;
 import dev.kaptan.standalone.pki.ClusterPki;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,8 +28,8 @@ final class LeaveCommand implements Callable<Integer> {
     @Option(names = "--data-dir", required = true)
     private Path dataDirectory = Path.of("");
 
-    @Option(names = "--state-port", defaultValue = "" + ClusterOptions.DEFAULT_STATE_PORT)
-    private int statePort;
+    @Option(names = "--state-port", description = "By default the stored one")
+    private @Nullable Integer statePort;
 
     private final Duration patience;
 
@@ -47,8 +51,12 @@ final class LeaveCommand implements Callable<Integer> {
             return 0;
         }
         // The own member knows those that came after the last start.
+        int port =
+                statePort != null
+                        ? statePort
+                        : new ConfigFile(dataDirectory).readAnyFormat().number(Setting.STATE_PORT);
         var uris = new ArrayList<URI>();
-        uris.add(URI.create("https://" + ClusterOptions.LOOPBACK + ":" + statePort));
+        uris.add(URI.create("https://" + ClusterOptions.LOOPBACK + ":" + port));
         uris.addAll(plane.others());
         var pki = new ClusterPki(dataDirectory, Clock.systemUTC());
         try (var store = new StoreMembers(ClusterOptions.store(uris, pki))) {

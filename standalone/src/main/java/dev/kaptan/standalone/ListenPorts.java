@@ -72,12 +72,16 @@ final class ListenPorts {
                     options.onPorts(
                             random.nextInt(FIRST_SPARE, LAST_SPARE),
                             random.nextInt(FIRST_SPARE, LAST_SPARE));
-            if (new ListenPorts(moved).problem().isEmpty()) {
+            if (areFree(moved)) {
                 return moved;
             }
         }
         throw new StartFailure(
                 "no free ports were found between " + FIRST_SPARE + " and " + LAST_SPARE, null);
+    }
+
+    static boolean areFree(ClusterOptions options) {
+        return new ListenPorts(options).problem().isEmpty();
     }
 
     private Optional<String> problem() {

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.manifests.ManifestKeeper;
 
 import org.jspecify.annotations.Nullable;
@@ -12,55 +13,28 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Remembers which folder of manifests a cluster has, in {@code manifests} of its data directory,
- * and what became of it, in {@code run/manifests}.
- */
+/** Keeps a cluster in sync with a folder of manifests, and reports in {@code run/manifests}. */
 record ManifestChoice(Path dataDirectory) {
-
-    /** Ends the cluster's tie to a folder; its objects stay. */
-    private static final String NONE = "none";
-
-    private Path file() {
-        return dataDirectory.resolve("manifests");
-    }
 
     private Path reportFile() {
         return dataDirectory.resolve("run/manifests");
     }
 
     /**
-     * The cluster's folder from now on; null if it has none.
+     * Checks the value of the flag. A stored folder may be missing: its objects stay then.
      *
-     * @param wanted null for that of the last start
      * @throws IllegalArgumentException if it is no folder
      */
-    @Nullable Path choose(@Nullable String wanted) throws IOException {
-        Files.deleteIfExists(reportFile());
-        if (wanted == null) {
-            return Files.exists(file()) ? Path.of(Files.readString(file()).strip()) : null;
-        }
-        if (wanted.equals(NONE)) {
-            Files.deleteIfExists(file());
-            return null;
-        }
-        var folder = Path.of(wanted).toAbsolutePath().normalize();
-        if (!Files.isDirectory(folder)) {
+    static void requireFolder(@Nullable String flag) {
+        if (flag != null && !flag.equals(ClusterConfig.NONE) && !Files.isDirectory(Path.of(flag))) {
             throw new IllegalArgumentException(
-                    "--manifests must be a folder with YAML or JSON files, or none, not " + wanted);
+                    "--manifests must be a folder with YAML or JSON files, or none, not " + flag);
         }
-        Files.createDirectories(dataDirectory);
-        write(file(), folder + "\n");
-        return folder;
     }
 
-    /**
-     * Keeps the cluster as its folder says; null if it has none.
-     *
-     * @param wanted as in {@link #choose}
-     */
-    @Nullable ManifestKeeper keeper(@Nullable String wanted) throws IOException {
-        var folder = choose(wanted);
+    /** Null if the cluster has no folder. */
+    @Nullable ManifestKeeper keeper(@Nullable Path folder) throws IOException {
+        Files.deleteIfExists(reportFile());
         return folder == null
                 ? null
                 : new ManifestKeeper(

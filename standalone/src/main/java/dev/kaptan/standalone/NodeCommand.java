@@ -4,32 +4,41 @@ import dev.kaptan.agent.AgentApplication;
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.service.HeapKeeper;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.Setting;
 import dev.kaptan.standalone.join.JoinFailure;
 import dev.kaptan.standalone.join.Joining;
 import dev.kaptan.standalone.join.Membership;
 import dev.kaptan.standalone.pki.NodeFiles;
 import dev.kaptan.standalone.pki.NodeFiles.Purpose;
 import dev.kaptan.standalone.relay.ServerRelay;
+import dev.kaptan.standalone.supervisor.Heartbeat;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** Runs the agent of a machine that has joined a cluster. */
-@Command(name = "node", description = "Runs the agent of a joined machine until TERM or INT")
+@Command(
+        name = "node",
+        description = "Runs the agent of a joined machine until TERM or INT",
+        modelTransformer = ConfigFlags.class)
 final class NodeCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
@@ -44,20 +53,26 @@ final class NodeCommand implements Callable<Integer> {
     @Option(names = "--data-dir", required = true)
     private Path dataDirectory = Path.of("");
 
-    @Option(names = "--engine")
-    private @Nullable String engine;
+    @Spec private CommandSpec spec = CommandSpec.create();
 
+    private ClusterConfig config = ClusterConfig.DEFAULTS;
     private final StopSignal stop = new StopSignal();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        try (var directory = DataDirectory.open(dataDirectory.toAbsolutePath().normalize())) {
+        try (var directory = DataDirectory.open(dataDirectory.toAbsolutePath().normalize());
+                var heartbeat = Heartbeat.start()) {
             var member = Membership.read(directory.path());
             if (member == null) {
                 throw new IllegalArgumentException(
                         "this machine has not joined a cluster: ./kaptan token create on the"
                                 + " cluster's machine prints the command");
             }
+            config =
+                    ConfigFlags.resolve(
+                            spec,
+                            directory.path(),
+                            Set.of(Setting.ENGINE, Setting.MEMORY, Setting.LOGGING_FORMAT));
             stop.sendAtExit();
             var files = new NodeFiles(directory.path(), member.node());
             var servers = ApiServers.remembered(directory.path(), member.server());
@@ -79,7 +94,8 @@ final class NodeCommand implements Callable<Integer> {
 
     private void run(Path directory, Membership member, NodeFiles files, ServerRelay relay)
             throws IOException, InterruptedException {
-        var arguments = NodeArguments.of(directory, member, engine, files);
+        var arguments = NodeArguments.of(directory, member, config.get(Setting.ENGINE), files);
+        new ConfigFile(directory).write(config);
         try (var started = EngineStart.of(directory, arguments.engine(), List.of(member.node()))) {
             boolean again = true;
             while (again) {
@@ -105,7 +121,7 @@ final class NodeCommand implements Callable<Integer> {
                 started.await();
                 RunCommand.announce(directory, awaitReady(files, member, start));
             });
-            try (var keeper = HeapKeeper.start()) {
+            try (var keeper = HeapKeeper.startWithoutPeers()) {
                 return awaitRenewal(directory, member, files, relay, agent);
             }
         }

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.service.ProgressDeadline;
 import dev.kaptan.standalone.pki.ClusterPki;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -13,6 +14,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +31,7 @@ record Readiness(List<NodeReport> nodes) {
 
     private static final String SILENT = "it has not reported since the start, see ./kaptan logs";
     private static final int MOST_TIMES_LONGER = 10;
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(20);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     /** The kubelet's words. */
@@ -73,21 +77,42 @@ record Readiness(List<NodeReport> nodes) {
     static Readiness await(ClusterPki pki, ClusterOptions options, Instant start)
             throws InterruptedException {
         var system = ManagementFactory.getOperatingSystemMXBean();
-        var longest = longest(system.getSystemLoadAverage(), system.getAvailableProcessors());
+        var loading = new StoreSize(options.dataDirectory()).loadTime();
+        Supplier<Duration> timeout =
+                () ->
+                        longest(system.getSystemLoadAverage(), system.getAvailableProcessors())
+                                .plus(loading);
         try (var client = ApiAccess.client(pki.kubeconfig("kubeconfig"))) {
-            return await(client, options, start, longest);
+            return await(
+                    client, options, start, timeout, new Progress(options.dataDirectory())::tell);
         }
     }
 
+    /**
+     * @param timeout without progress, which is the API becoming ready or another node reporting
+     */
     static Readiness await(
-            KubernetesClient client, ClusterOptions options, Instant start, Duration longest)
+            KubernetesClient client,
+            ClusterOptions options,
+            Instant start,
+            Supplier<Duration> timeout,
+            Consumer<String> progress)
             throws InterruptedException {
         var names = options.nodeNames();
         var begin = System.nanoTime();
         var patience = patience(options).toNanos();
         var last = Optional.<Readiness>empty();
-        while (System.nanoTime() - begin < longest.toNanos()) {
+        var deadline = new ProgressDeadline(System::nanoTime);
+        int reported = -1;
+        long messages = 0;
+        while (!deadline.isExceeded(reported, timeout.get())) {
             last = look(client, start);
+            reported = Math.max(reported, last.map(found -> found.nodes().size()).orElse(-1));
+            if ((System.nanoTime() - begin) / REPORT_INTERVAL.toNanos() > messages) {
+                messages++;
+                progress.accept(
+                        last.isEmpty() ? "Waiting for the API server" : "Waiting for the nodes");
+            }
             if (last.isPresent()
                     && last.get().names().containsAll(names)
                     && (last.get().allReady()
@@ -100,7 +125,7 @@ record Readiness(List<NodeReport> nodes) {
                 .orElseThrow(() ->
                         new StartFailure(
                                 "the cluster was not ready after %d s: see the log"
-                                        .formatted(longest.toSeconds()),
+                                        .formatted(timeout.get().toSeconds()),
                                 null));
     }
 
@@ -170,6 +195,11 @@ record Readiness(List<NodeReport> nodes) {
                 .flatMap(status -> status.getConditions().stream())
                 .filter(condition -> condition.getType().equals("Ready"))
                 .findFirst();
+    }
+
+    Readiness without(List<String> removed) {
+        return new Readiness(
+                nodes.stream().filter(node -> !removed.contains(node.name())).toList());
     }
 
     private Readiness withSilent(List<String> expected) {

@@ -1,11 +1,12 @@
 package dev.kaptan.standalone;
 
-import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.RuntimeFailure;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
-import dev.kaptan.runtime.host.Mounts;
+import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.standalone.datadir.DataFormat;
+import dev.kaptan.standalone.datadir.DataLayout;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,34 +14,52 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 
-/** Removes the containers of a stopped cluster's nodes; its files are the launcher's to remove. */
-@Command(name = "reset", description = "Removes the containers of a stopped cluster")
+/** Removes a stopped cluster: its containers, its rules and its files, and nothing else. */
+@Command(name = "reset", description = "Removes the containers and the data of a stopped cluster")
 final class ResetCommand implements Callable<Integer> {
 
-    private static final Duration GRACE = Duration.ofSeconds(2);
-    private static final String NETWORK = "kaptan";
-
     @Option(names = "--data-dir", required = true)
-    private @Nullable Path dataDirectory;
+    private Path dataDirectory = Path.of("");
 
     @Option(names = "--engine")
     private @Nullable String engine;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (dataDirectory == null) {
-            throw new IllegalArgumentException("--data-dir is missing");
+        if (!DataFormat.claimExisting(dataDirectory)) {
+            System.out.println("There is no cluster in " + dataDirectory + ".");
+            return 0;
         }
+        try (var held = DataDirectory.open(dataDirectory)) {
+            removeFromHost();
+            var kept = new DataLayout(dataDirectory).delete(FileTrees::delete);
+            System.out.println(
+                    kept.isEmpty()
+                            ? "Everything in %s is removed.".formatted(dataDirectory)
+                            : "The cluster in %s is removed. Kept, as you put it there: %s"
+                                    .formatted(dataDirectory, String.join(" ", kept)));
+        } catch (AccessDeniedException e) {
+            throw new IOException(
+                    "no permission to delete " + e.getFile() + ": run this as root", e);
+        }
+        return 0;
+    }
+
+    private void removeFromHost() throws IOException, InterruptedException {
         var chosen = EngineChoice.toRemove(dataDirectory, engine);
-        if (chosen instanceof NodeEngine.Docker docker) {
-            removeContainers(docker, dataDirectory);
+        var nodes =
+                DataLayout.children(dataDirectory.resolve("nodes")).stream()
+                        .map(node -> new NodeContainers(dataDirectory, node))
+                        .toList();
+        if (chosen instanceof NodeEngine.Docker) { // an embedded engine is removed as a whole
+            for (var node : nodes) {
+                node.removeFrom(chosen);
+            }
         }
         var services = ServiceNetworkChoice.of(dataDirectory);
         var ranges = services.release();
@@ -52,65 +71,19 @@ final class ResetCommand implements Callable<Integer> {
         if (chosen instanceof NodeEngine.Embedded || Files.exists(own)) {
             EmbeddedEngine.remove(own); // one that never ran has taken addresses, too
         }
-        for (var node : children(dataDirectory.resolve("nodes"))) {
-            Mounts.removeBelow(dataDirectory.resolve("nodes").resolve(node));
+        for (var node : nodes) {
+            node.deleteFiles();
         }
-        return 0;
     }
 
     /** Clusters of one engine share the network, so that the last one removes it. */
     private static void removeNetwork(NodeEngine.Docker engine) {
         var range = engine.podRange().toString();
-        var settings = DockerSettings.of("reset", engine.host(), NETWORK, range);
+        var settings = DockerSettings.of("reset", engine.host(), NodeContainers.NETWORK, range);
         try (var runtime = DockerRuntime.of(settings)) {
             runtime.removeNetwork();
         } catch (RuntimeFailure e) {
             System.err.println("kaptan: the Pods' network is left behind: " + e.getMessage());
-        }
-    }
-
-    private static void removeContainers(NodeEngine.Docker engine, Path dataDirectory)
-            throws IOException {
-        for (var node : children(dataDirectory.resolve("nodes"))) {
-            var range = engine.podRange().toString();
-            var settings = DockerSettings.of(node, engine.host(), NETWORK, range);
-            try (var runtime = DockerRuntime.of(settings)) {
-                removeAll(runtime, pods(dataDirectory.resolve("nodes").resolve(node)));
-            } catch (RuntimeFailure e) {
-                System.err.println(
-                        "kaptan: containers of " + node + " are left behind: " + e.getMessage());
-            }
-        }
-    }
-
-    /**
-     * Other clusters may have a node of this name on the same engine: only Pods kept here are ours.
-     */
-    private static Set<String> pods(Path nodeDirectory) throws IOException {
-        return Set.copyOf(children(nodeDirectory.resolve("pods")));
-    }
-
-    private static List<String> children(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (var children = Files.list(directory)) {
-            return children.map(child -> child.getFileName().toString()).sorted().toList();
-        }
-    }
-
-    private static void removeAll(ContainerRuntime runtime, Set<String> pods) {
-        runtime.containers().parallelStream()
-                .filter(container -> pods.contains(container.pod().uid()))
-                .forEach(container -> {
-                    runtime.stopContainer(container.id(), GRACE);
-                    runtime.removeContainer(container.id());
-                });
-        for (var sandbox : runtime.sandboxes()) {
-            if (pods.contains(sandbox.pod().uid())) {
-                runtime.stopSandbox(sandbox.id());
-                runtime.removeSandbox(sandbox.id());
-            }
         }
     }
 }

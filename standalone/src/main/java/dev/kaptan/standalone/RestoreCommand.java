@@ -1,6 +1,7 @@
 package dev.kaptan.standalone;
 
 import dev.kaptan.api.engine.encryption.EncryptionKeys;
+import dev.kaptan.standalone.datadir.DataLayout;
 import dev.kaptan.standalone.join.ControlPlane;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
 import dev.kaptan.state.backup.BackupFile;
@@ -95,8 +96,7 @@ final class RestoreCommand implements Callable<Integer> {
                 plane.alone(name).write(held.path());
             }
             nameMissingKeys(held.path(), KeysOfBackup.of(restored.store().view()));
-            var option = members == 1 ? "" : " --state-members " + members;
-            System.out.println("./kaptan up" + option + " starts the cluster on it.");
+            System.out.println("./kaptan up starts the cluster on it.");
         }
     }
 
@@ -136,12 +136,7 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     private static boolean isEmpty(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return true;
-        }
-        try (var children = Files.list(directory)) {
-            return children.findAny().isEmpty();
-        }
+        return DataLayout.children(directory).isEmpty();
     }
 
     private void restoreMember(Path directory) throws IOException {
@@ -153,6 +148,14 @@ final class RestoreCommand implements Callable<Integer> {
         if (parent == null) {
             throw new IllegalArgumentException("--member-dir cannot be the root: " + directory);
         }
+        if (!isEmpty(directory)
+                && !Files.exists(directory.resolve("cluster-token"))
+                && !Files.exists(directory.resolve("lock"))) {
+            throw new IllegalArgumentException(
+                    directory
+                            + " is not empty and holds no store: choose a new or empty"
+                            + " --member-dir");
+        }
         Files.createDirectories(parent);
         restore(parent, List.of(directory.getFileName().toString()), token, 0);
     }
@@ -162,7 +165,7 @@ final class RestoreCommand implements Callable<Integer> {
      */
     private RestoredMember restore(Path parent, List<String> names, String newToken, long reached)
             throws IOException {
-        var staged = new StagedDirectories(parent);
+        var staged = new StagedDirectories(parent, names);
         staged.finish();
         for (var name : names) {
             if (!force && !isEmpty(parent.resolve(name))) {

@@ -3,6 +3,8 @@ package dev.kaptan.standalone;
 import dev.kaptan.network.machine.PodNetworkMode;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.Setting;
 import dev.kaptan.standalone.join.ControlPlane;
 import dev.kaptan.standalone.join.Invitation;
 import dev.kaptan.state.client.StoreEndpoints;
@@ -10,8 +12,9 @@ import dev.kaptan.state.client.StoreEndpoints;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,112 +22,100 @@ import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.EnumSet;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs the cluster in the foreground until it is told to stop. */
-@Command(name = "run", description = "Runs the whole cluster until TERM or INT")
+@Command(
+        name = "run",
+        description = "Runs the whole cluster until TERM or INT",
+        modelTransformer = ConfigFlags.class)
 final class RunCommand implements Callable<Integer> {
 
     @Option(names = "--data-dir", required = true)
-    private @Nullable Path dataDirectory;
+    private Path dataDirectory = Path.of("");
 
-    @Option(names = "--port", defaultValue = "" + ClusterOptions.DEFAULT_PORT)
-    private int port;
-
-    @Option(names = "--state-port", defaultValue = "" + ClusterOptions.DEFAULT_STATE_PORT)
-    private int statePort;
-
-    @Option(names = "--state-members", defaultValue = "1")
-    private int stateMembers;
-
-    @Option(names = "--nodes", defaultValue = "1")
-    private int nodes;
-
-    @Option(names = "--engine")
-    private @Nullable String engine;
-
-    @Option(names = "--apiserver-advertise-address")
-    private @Nullable String advertiseAddress;
-
-    @Option(names = "--pod-network")
-    private @Nullable String podNetwork;
-
-    @Option(names = "--manifests")
-    private @Nullable String manifests;
-
-    @Mixin private EtcdOptions etcd = new EtcdOptions();
+    @Spec private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (dataDirectory == null) {
-            throw new IllegalArgumentException("--data-dir is missing");
-        }
         if (Invitation.isHalfKept(dataDirectory)) {
             throw new IllegalArgumentException(
                     "joining the control plane was interrupted: say ./kaptan join once more, or"
                             + " ./kaptan reset");
         }
-        var mode = podNetwork == null ? null : PodNetworkMode.parse(podNetwork);
-        var plane = ControlPlane.read(dataDirectory);
-        var store = etcd.endpoints();
-        var options =
-                new ClusterOptions(
-                        dataDirectory,
-                        port,
-                        statePort,
-                        stateMembers,
-                        nodes,
-                        engine(dataDirectory, plane),
-                        ServiceNetworkChoice.of(dataDirectory).choose(store),
-                        store,
-                        address(plane),
-                        plane);
-        requireOwn(options.advertiseAddress());
-        var choice = new ManifestChoice(options.dataDirectory());
-        var announced = new AtomicBoolean();
-        try (var keeper = choice.keeper(manifests)) {
-            new ClusterProcess(options)
-                    .run((pki, readiness) -> {
-                        if (keeper != null) {
-                            keeper.start();
-                        }
-                        if (!announced.getAndSet(true)) { // not again after a snapshot
-                            announce(
-                                    options,
-                                    options.store(pki),
-                                    readiness.describe(options)
-                                            + PodNetworkChoice.tell(pki, mode)
-                                            + choice.describe()
-                                            + PageLink.describe(pki.kubeconfig("kubeconfig")));
-                        }
-                    });
+        ManifestChoice.requireFolder(ConfigFlags.given(spec).get(Setting.MANIFESTS));
+        var config = config();
+        var mode = podNetwork(config);
+        var removal = NodeRemoval.of(options(config));
+        try (var start = new ClusterStart(dataDirectory, config, mode)) {
+            start.run(removal);
         }
         return 0;
     }
 
+    /** A store that has grown or was restored keeps its members, whatever is stored. */
+    private ClusterConfig config() throws IOException {
+        var config = ConfigFlags.resolve(spec, dataDirectory, EnumSet.allOf(Setting.class));
+        int members = new StoreSize(dataDirectory).recorded();
+        return members > config.number(Setting.STATE_MEMBERS) && !isGiven(Setting.STATE_MEMBERS)
+                ? config.with(Setting.STATE_MEMBERS, members)
+                : config;
+    }
+
+    private boolean isGiven(Setting setting) {
+        return ConfigFlags.given(spec).containsKey(setting);
+    }
+
+    /** In a control plane of several hosts, another host may have changed the mode since. */
+    private @Nullable PodNetworkMode podNetwork(ClusterConfig config) {
+        var mode = config.get(Setting.POD_NETWORK);
+        boolean applies = isGiven(Setting.POD_NETWORK) || ControlPlane.read(dataDirectory) == null;
+        return mode == null || !applies ? null : PodNetworkMode.parse(mode);
+    }
+
+    private ClusterOptions options(ClusterConfig config) throws IOException {
+        var plane = ControlPlane.read(dataDirectory);
+        var store = EtcdOptions.endpoints(config);
+        var options =
+                new ClusterOptions(
+                        dataDirectory,
+                        config.number(Setting.PORT),
+                        config.number(Setting.STATE_PORT),
+                        config.number(Setting.STATE_MEMBERS),
+                        config.number(Setting.NODES),
+                        engine(config.get(Setting.ENGINE), plane),
+                        ServiceNetworkChoice.of(dataDirectory).choose(store),
+                        store,
+                        address(config.get(Setting.APISERVER_ADVERTISE_ADDRESS), plane),
+                        plane);
+        requireOwn(options.advertiseAddress());
+        return options;
+    }
+
     /** The other machines know this one by its address, so that no start has to name it again. */
-    private @Nullable String address(@Nullable ControlPlane plane) {
+    private static @Nullable String address(
+            @Nullable String advertiseAddress, @Nullable ControlPlane plane) {
         if (plane == null) {
             return advertiseAddress;
         }
         if (advertiseAddress != null && !advertiseAddress.equals(plane.address())) {
             throw new IllegalArgumentException(
-                    "the other machines of the control plane know this one by the address %s, not %s: leave --apiserver-advertise-address away"
+                    "the other machines of the control plane know this one by the address %s, not %s: say --apiserver-advertise-address none"
                             .formatted(plane.address(), advertiseAddress));
         }
         return plane.address();
     }
 
     /** All machines of a control plane give nodes their Pods' addresses, from the same range. */
-    private NodeEngine engine(Path directory, @Nullable ControlPlane plane) {
+    private NodeEngine engine(@Nullable String engine, @Nullable ControlPlane plane) {
         if (plane == null) {
-            return EngineChoice.of(directory, engine);
+            return EngineChoice.of(dataDirectory, engine);
         }
         var pods = Cidr.parse(plane.podRange());
         var chosen =
                 EngineChoice.of(
-                        directory,
+                        dataDirectory,
                         engine,
                         place -> {
                             EmbeddedEngine.usePodRange(place, pods);
@@ -144,7 +135,8 @@ final class RunCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--apiserver-advertise-address: this machine does not have the address "
                             + address
-                            + "; the command ip address lists those that it has");
+                            + "; the command ip address lists those that it has, and"
+                            + " --apiserver-advertise-address none goes back to loopback");
         }
     }
 

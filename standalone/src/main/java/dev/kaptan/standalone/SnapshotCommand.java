@@ -1,5 +1,6 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.standalone.datadir.DataFormat;
 import dev.kaptan.standalone.join.ControlPlane;
 
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,10 @@ final class SnapshotCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (!DataFormat.claimExisting(dataDirectory)) {
+            throw new IllegalArgumentException(
+                    "there is no cluster in " + dataDirectory + ": ./kaptan up creates one");
+        }
         var snapshots = new Snapshots(dataDirectory.toAbsolutePath().normalize());
         System.out.println(
                 switch (action) {

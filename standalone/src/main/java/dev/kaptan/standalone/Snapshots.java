@@ -2,7 +2,9 @@ package dev.kaptan.standalone;
 
 import dev.kaptan.api.engine.encryption.EncryptionKeys;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.standalone.datadir.DataLayout;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
+import dev.kaptan.standalone.supervisor.HeapLimit;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.client.Backup;
 import dev.kaptan.state.client.StoreClient;
@@ -33,10 +35,8 @@ record Snapshots(Path dataDirectory) {
     /** Room for what is written between the look at the revision and the stop of the store. */
     private static final long MARGIN = 1_000_000;
 
-    /** Up to this size every heap is large enough; the launcher has the same figures. */
+    /** A snapshot up to this size fits into every heap. */
     private static final long SMALL = 76L << 20;
-
-    private static final long HEAP_BESIDE = 320L << 20;
 
     private Path root() {
         return dataDirectory.resolve("snapshots");
@@ -121,7 +121,7 @@ record Snapshots(Path dataDirectory) {
     void verify(String name) throws IOException {
         var state = state(name);
         long size = Files.size(state);
-        if (size > SMALL && HEAP_BESIDE + size * 5 / 2 > Runtime.getRuntime().maxMemory()) {
+        if (size > SMALL && HeapLimit.neededFor(size) > Runtime.getRuntime().maxMemory()) {
             throw new IllegalArgumentException(
                     ("%s is larger than what this cluster has memory for: ./kaptan down, load it,"
                                     + " and ./kaptan up, which takes more")
@@ -152,7 +152,7 @@ record Snapshots(Path dataDirectory) {
      */
     String load(String name, long revision) throws IOException {
         var snapshot = read(name);
-        var staged = new StagedDirectories(dataDirectory);
+        var staged = new StagedDirectories(dataDirectory, DataLayout.STORES);
         staged.finish();
         bringKeys(name, snapshot);
         var leap = Math.max(0, revision - snapshot.revision()) + MARGIN;

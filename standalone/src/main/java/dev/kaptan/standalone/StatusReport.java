@@ -1,5 +1,6 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.standalone.supervisor.Restarts;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreReport;
 import dev.kaptan.state.client.StoreReport.MemberReport;
@@ -20,6 +21,7 @@ import java.util.List;
  * @param manifests what was applied from a folder of manifests, then each mistake in them
  * @param skipped what components cannot handle; everything else is served
  * @param storeProblem why no member of the store answers; empty if one does
+ * @param restarts by the supervisor since the cluster was started
  */
 record StatusReport(
         String api,
@@ -28,7 +30,8 @@ record StatusReport(
         List<String> manifests,
         List<SkippedObject> skipped,
         List<MemberReport> members,
-        String storeProblem) {
+        String storeProblem,
+        Restarts restarts) {
 
     private static final String OK = "ok";
 
@@ -44,6 +47,7 @@ record StatusReport(
             Path dataDirectory, List<MemberReport> members, String storeProblem)
             throws IOException {
         var manifests = new ManifestChoice(dataDirectory).reported();
+        var restarts = Restarts.read(dataDirectory);
         try (var client = ApiAccess.client(dataDirectory.resolve("kubeconfig"))) {
             var url = client.getMasterUrl().toString();
             try {
@@ -56,11 +60,19 @@ record StatusReport(
                         manifests,
                         SkippedObject.of(client),
                         members,
-                        storeProblem);
+                        storeProblem,
+                        restarts);
             } catch (KubernetesClientException e) {
                 var state = "does not answer: " + e.getMessage();
                 return new StatusReport(
-                        url, state, List.of(), manifests, List.of(), members, storeProblem);
+                        url,
+                        state,
+                        List.of(),
+                        manifests,
+                        List.of(),
+                        members,
+                        storeProblem,
+                        restarts);
             }
         }
     }
@@ -73,6 +85,12 @@ record StatusReport(
     String table() {
         var lines = new ArrayList<String>();
         lines.add("API     " + api + " " + apiState);
+        if (restarts.count() > 0) {
+            lines.add(
+                    "restarts %d, the last at %s: %s"
+                            .formatted(
+                                    restarts.count(), restarts.lastTime(), restarts.lastReason()));
+        }
         for (var node : nodes) {
             lines.add(
                     node.ready()

@@ -12,6 +12,9 @@ final class StopSignal {
 
     private static final Duration STOP = Duration.ofSeconds(20);
 
+    /** The store writes a snapshot of its part of the heap when it stops; this is a slow disk. */
+    private static final long SNAPSHOT_BYTES_PER_SECOND = 10L << 20;
+
     private final CountDownLatch sent = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile Duration patience = STOP;
@@ -60,10 +63,12 @@ final class StopSignal {
     }
 
     private void awaitStopped() {
+        long seconds =
+                patience.toSeconds()
+                        + Runtime.getRuntime().totalMemory() / SNAPSHOT_BYTES_PER_SECOND;
         try {
-            if (!stopped.await(patience.toSeconds(), TimeUnit.SECONDS)) {
-                System.err.println(
-                        "kaptan: the services did not stop within " + patience.toSeconds() + " s");
+            if (!stopped.await(seconds, TimeUnit.SECONDS)) {
+                System.err.println("kaptan: the services did not stop within " + seconds + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

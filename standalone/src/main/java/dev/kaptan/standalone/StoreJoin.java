@@ -1,5 +1,6 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.service.ProgressDeadline;
 import dev.kaptan.standalone.join.ControlPlane;
 import dev.kaptan.standalone.members.MembersFailure;
 import dev.kaptan.standalone.members.StoreMembers;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -86,12 +88,14 @@ final class StoreJoin {
     /**
      * Returns when the started member has caught up and votes.
      *
+     * @param storeBytes size of the member's files, which grows while it receives a snapshot
      * @throws StartFailure if the others do not reach it
      */
-    void awaitVote(Supplier<LogStatus> status) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    void awaitVote(Supplier<LogStatus> status, LongSupplier storeBytes) {
+        var deadline = new ProgressDeadline(System::nanoTime);
         while (!votes(status.get())) {
-            if (System.nanoTime() > end) {
+            if (deadline.isExceeded(
+                    List.of(status.get().appliedIndex(), storeBytes.getAsLong()), PATIENCE)) {
                 throw new StartFailure(
                         "the other machines do not reach this one at %s: open its ports %d, %d and %d for them, then ./kaptan up"
                                 .formatted(

@@ -1,9 +1,12 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.standalone.datadir.DataLayout;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 
 /**
  * How many members the store in a data directory has, and the API's port that theirs followed from:
@@ -46,6 +49,11 @@ record StoreSize(Path dataDirectory) {
     /** How many it has, or will have if it is made now without another word. */
     int members() {
         return Math.max(1, recorded());
+    }
+
+    /** How long a slow host may take to read or copy the store: a second per MiB. */
+    Duration loadTime() {
+        return Duration.ofSeconds(new DataLayout(dataDirectory).storeBytes() >> 20);
     }
 
     void record(int members, int port) {

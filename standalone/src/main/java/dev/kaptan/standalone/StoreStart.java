@@ -1,5 +1,9 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataFormat;
+import dev.kaptan.standalone.datadir.DataLayout;
+import dev.kaptan.standalone.datadir.Setting;
 import dev.kaptan.standalone.join.ControlPlane;
 import dev.kaptan.standalone.members.StoreMembers;
 import dev.kaptan.state.StateApplication;
@@ -87,9 +91,26 @@ final class StoreStart {
     }
 
     ConfigurableApplicationContext start(StoreMember member) {
-        var started = StateApplication.start(arguments.state(member, members(), false));
+        var started = startMember(arguments.state(member, members(), false));
         SpaceAlarm.disarmWhereThereIsRoom(started.getBean(StateNode.class));
         return started;
+    }
+
+    /** After an interrupted growth, the first member alone may have no quorum. */
+    private void storeMemberCount() {
+        var file = new ConfigFile(options.dataDirectory());
+        try {
+            file.write(
+                    file.read()
+                            .with(Setting.STATE_MEMBERS, options.stateMembers())
+                            .with(Setting.PORT, options.port()));
+        } catch (IOException e) {
+            throw new StartFailure(DataFormat.unwritable(options.dataDirectory(), e), e);
+        }
+    }
+
+    private ConfigurableApplicationContext startMember(String... properties) {
+        return StateApplication.start(new Progress(options.dataDirectory())::tell, properties);
     }
 
     /** The control plane whose store this machine's member has yet to join; null for none. */
@@ -107,10 +128,10 @@ final class StoreStart {
         try (var others = new StoreMembers(ClusterOptions.store(plane.others(), arguments.pki()))) {
             cluster = join.announce(others, size.recorded() > 0);
         }
-        var started = StateApplication.start(arguments.state(own, cluster, true));
+        var started = startMember(arguments.state(own, cluster, true));
         running.accept(started);
         var store = started.getBean(StateNode.class).store();
-        join.awaitVote(store::status);
+        join.awaitVote(store::status, new DataLayout(options.dataDirectory())::storeBytes);
         size.record(1, options.port());
         plane.joined(plane.others()).write(options.dataDirectory());
     }
@@ -125,18 +146,20 @@ final class StoreStart {
                 "the store in {} grows from one member to {}",
                 options.dataDirectory(),
                 members.size());
-        var first = StateApplication.start(arguments.state(members.getFirst(), List.of(), false));
+        storeMemberCount();
+        var first = startMember(arguments.state(members.getFirst(), List.of(), false));
         running.accept(first);
         var store = first.getBean(StateNode.class).store();
         var growth =
-                new StoreGrowth(store::status, url -> store.membership().add(url, false), PATIENCE);
+                new StoreGrowth(
+                        store::status,
+                        url -> store.membership().add(url, false),
+                        PATIENCE.plus(size.loadTime()));
         growth.awaitKnown(members.getFirst());
         for (int i = 1; i < members.size(); i++) {
             var member = members.get(i);
             growth.add(member);
-            running.accept(
-                    StateApplication.start(
-                            arguments.state(member, members.subList(0, i + 1), true)));
+            running.accept(startMember(arguments.state(member, members.subList(0, i + 1), true)));
             growth.awaitVoters(i + 1);
         }
         size.record(members.size(), options.port());

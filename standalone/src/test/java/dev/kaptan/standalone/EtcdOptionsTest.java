@@ -3,6 +3,7 @@ package dev.kaptan.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,8 @@ class EtcdOptionsTest {
 
     private static @Nullable StoreEndpoints endpoints(String options) {
         var words = options.isEmpty() ? new String[0] : options.split(" ");
-        return CommandLine.populateCommand(new EtcdOptions(), words).endpoints();
+        var spec = new ConfigFlags().transform(CommandLine.Model.CommandSpec.create());
+        new CommandLine(spec).parseArgs(words);
+        return EtcdOptions.endpoints(ClusterConfig.DEFAULTS.with(ConfigFlags.given(spec)));
     }
 }

@@ -2,6 +2,7 @@ package dev.kaptan.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.standalone.datadir.DataFormat;
 import dev.kaptan.standalone.join.ControlPlane;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.Subjects;
@@ -59,6 +60,7 @@ class LastMachineTest {
     /** The others would go on, and there would be two clusters of one name. */
     @Test
     void aBackupIsRestoredOnlyWhereNoOtherMachineIsLeft() throws IOException {
+        DataFormat.claim(directory);
         var backup = directory.resolve("backup");
         try (var out = Files.newOutputStream(backup)) {
             BackupFile.write(Snapshot.of(new MvccStore()), out);

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.standalone.datadir.DataFormat;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
@@ -30,6 +32,7 @@ final class LocalCluster implements AutoCloseable {
     }
 
     static LocalCluster start(Path directory, int nodes) throws Exception {
+        DataFormat.claim(directory);
         var ports = SparePorts.find(nodes);
         return new LocalCluster(
                 new ClusterOptions(

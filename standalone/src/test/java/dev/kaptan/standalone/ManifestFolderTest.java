@@ -43,10 +43,8 @@ class ManifestFolderTest {
         return new ManifestChoice(cluster.options().dataDirectory());
     }
 
-    /** As an {@code up} does, with {@code --manifests} if a folder is given. */
-    private ManifestKeeper keeper(@Nullable Path wanted) throws Exception {
-        var keeper =
-                Objects.requireNonNull(choice().keeper(wanted == null ? null : wanted.toString()));
+    private ManifestKeeper keeper(Path wanted) throws Exception {
+        var keeper = Objects.requireNonNull(choice().keeper(wanted));
         keeper.start();
         return keeper;
     }
@@ -94,11 +92,10 @@ class ManifestFolderTest {
         }
         Files.delete(folder.resolve("a.yaml"));
         write("c.yaml", map("team", "three", "1"));
-        try (var keeper = keeper(null)) {
+        try (var keeper = keeper(folder)) {
             assertThat(value("team", "one")).isNull();
             assertThat(value("team", "three")).isEqualTo("1");
         }
-        assertThat(choice().keeper("none")).isNull();
         assertThat(choice().keeper(null)).isNull();
         assertThat(value("team", "three")).isEqualTo("1");
     }
@@ -132,7 +129,7 @@ class ManifestFolderTest {
                 {apiVersion: v1, kind: "Line\\nBreak", metadata: {name: x}}
                 """);
         write("c.yaml", map("default", "after", "1"));
-        try (var keeper = keeper(null)) {
+        try (var keeper = keeper(folder)) {
             assertThat(value("default", "after")).isEqualTo("1");
             assertThat(value("default", "kept")).as("of a file that cannot be read").isEqualTo("1");
             assertThat(choice().reported())
@@ -278,11 +275,11 @@ class ManifestFolderTest {
         }
         Files.delete(place.resolve("a.yaml"));
         Files.delete(place);
-        try (var keeper = keeper(null)) {
+        try (var keeper = keeper(place)) {
             assertThat(reported().getFirst()).contains("its objects stay as they are");
             assertThat(value("default", "mounted")).isEqualTo("1");
         }
-        assertThatThrownBy(() -> choice().keeper(place.toString()))
+        assertThatThrownBy(() -> ManifestChoice.requireFolder(place.toString()))
                 .hasMessageContaining("--manifests must be a folder");
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.runtime.RuntimeFailure;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.standalone.datadir.DataFormat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,18 +20,20 @@ class ResetCommandTest {
 
     @TempDir Path directory;
 
-    /** The launcher deletes the data directory next, and with it what is still mounted there. */
+    /** Deleting the data directory would delete what is still mounted there. */
     @Test
     void unmountsPartsOfTheHostsDirectoriesEvenWithoutItsEngine() throws Exception {
         var users = Files.createDirectory(directory.resolve("users"));
         Files.writeString(users.resolve("file"), "precious");
         var data = directory.resolve("data");
+        DataFormat.claim(data);
         var pod = data.resolve("nodes/node-1/pods/uid");
         var target = Files.createDirectories(pod.resolve("volume-subpaths/v/c/0"));
         assumeThat(run("mount", "--bind", users.toString(), target.toString())).isZero();
         try {
             assertThat(reset(data)).isZero();
-            assertThat(target).isEmptyDirectory();
+            assertThat(data).doesNotExist();
+            assertThat(users.resolve("file")).hasContent("precious");
         } finally {
             run("umount", "--quiet", target.toString());
         }
@@ -41,9 +44,11 @@ class ResetCommandTest {
         var data = Files.createDirectory(directory.resolve("data"));
         assumeThat(run("mount", "-t", "tmpfs", "tmpfs", data.toString())).isZero();
         try {
+            DataFormat.claim(data);
             Files.createDirectories(data.resolve("nodes/node-1/pods/uid"));
             assertThat(reset(data)).isZero();
-            assertThat(data.resolve("nodes")).isDirectory();
+            assertThat(data).isEmptyDirectory();
+            assertThat(Files.getFileStore(data).type()).isEqualTo("tmpfs");
         } finally {
             run("umount", "--quiet", data.toString());
         }
@@ -53,6 +58,7 @@ class ResetCommandTest {
     @Test
     void givesTheAddressesBackOfAnEngineThatNeverRan() throws Exception {
         var data = directory.resolve("data");
+        DataFormat.claim(data);
         var range = EmbeddedEngine.podRange(data.resolve("engine"));
         var claim = Path.of("/var/lib/kaptan/pod-ranges", range.first().toString());
         assumeThat(claim).as("needs root").hasContent(data.resolve("engine").toString());
@@ -62,13 +68,15 @@ class ResetCommandTest {
     }
 
     @Test
-    void removesAClusterWhosePathWasTooLongForAnEngine() {
+    void removesAClusterWhosePathWasTooLongForAnEngine() throws Exception {
         var data = directory.resolve("d".repeat(120));
         assertThatThrownBy(() -> EngineChoice.of(data, "embedded"))
                 .isInstanceOf(RuntimeFailure.class)
                 .hasMessageContaining("too long for the sockets of a container engine");
         assertThat(data).doesNotExist();
+        DataFormat.claim(data);
         assertThat(reset(data, "embedded")).isZero();
+        assertThat(data).doesNotExist();
     }
 
     private int reset(Path data) {

@@ -78,7 +78,7 @@ class SilentNodesTest {
     }
 
     private Readiness await() throws InterruptedException {
-        return Readiness.await(client, OPTIONS, START, Duration.ofSeconds(2));
+        return Readiness.await(client, OPTIONS, START, () -> Duration.ofSeconds(2), message -> {});
     }
 
     @Test

@@ -39,7 +39,7 @@ public final class FullHeapFilter implements Filter {
         if (makesObjects(Call.of((HttpServletRequest) request).info()) && full.getAsBoolean()) {
             throw ApiException.tooManyRequests(
                     "The server's memory is nearly full of objects: delete some, or give the server"
-                            + " a larger heap.",
+                        + " more memory (kaptan up --memory SIZE, or -Xmx for a separate service).",
                     RETRY_AFTER_SECONDS);
         }
         chain.doFilter(request, response);

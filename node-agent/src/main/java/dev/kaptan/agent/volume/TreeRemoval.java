@@ -14,7 +14,7 @@ import java.nio.file.attribute.BasicFileAttributeView;
  * directory is opened by its open parent and never through a link. Those further down are moved up
  * first, so that no depth of a tree exhausts stack or open files.
  */
-final class TreeRemoval {
+public final class TreeRemoval {
     private static final int PATIENCE = 100;
 
     private final SecureDirectoryStream<Path> top;
@@ -28,7 +28,7 @@ final class TreeRemoval {
     }
 
     /** What is not there counts as removed; a link is removed, not what it leads to. */
-    static void remove(Path parent, String name) throws IOException {
+    public static void remove(Path parent, String name) throws IOException {
         if (!Files.isDirectory(parent)) {
             return;
         }

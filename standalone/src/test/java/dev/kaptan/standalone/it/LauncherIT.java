@@ -3,11 +3,14 @@ package dev.kaptan.standalone.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.standalone.datadir.DataFormat;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -28,6 +31,14 @@ class LauncherIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final String TRAINS = "Preparing a fast start";
+
+    /** The real build, for what the launcher leaves to Java. */
+    static final Map<String, String> BUILT =
+            Map.of(
+                    "KAPTAN_DIST",
+                    TestCluster.ROOT.resolve("standalone/target/kaptan").toString(),
+                    "KAPTAN_NO_AOT",
+                    "yes");
 
     @TempDir private Path directory;
 
@@ -95,20 +106,21 @@ class LauncherIT {
             Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         }
         Files.createDirectories(directory.resolve("dist/lib"));
-        launcher(
-                Map.of(
-                        "LC_ALL",
-                        "C",
-                        "JAVA_HOME",
-                        directory.resolve("jdk").toString(),
-                        "KAPTAN_DIST",
-                        directory.resolve("dist").toString(),
-                        "KAPTAN_NO_AOT",
-                        "yes"),
-                "up",
-                "--data-dir",
-                directory.resolve("data").toString());
-        assertThat(directory.resolve("data/logs/stdout.log")).content().startsWith("UTF-8");
+        var started =
+                launcher(
+                        Map.of(
+                                "LC_ALL",
+                                "C",
+                                "JAVA_HOME",
+                                directory.resolve("jdk").toString(),
+                                "KAPTAN_DIST",
+                                directory.resolve("dist").toString(),
+                                "KAPTAN_NO_AOT",
+                                "yes"),
+                        "up",
+                        "--data-dir",
+                        directory.resolve("data").toString());
+        assertThat(started.errors()).endsWith(": UTF-8\n");
     }
 
     @Test
@@ -155,36 +167,16 @@ class LauncherIT {
         assertThat(launcher(Map.of(), "completion", "tcsh").exitCode()).isEqualTo(1);
     }
 
-    /** With a build that has no classes: a start chooses and keeps, and then fails. */
     @Test
-    void clustersWithNamesKeepADirectoryAndPortsOfTheirOwn() throws Exception {
-        var dist = Files.createDirectories(directory.resolve("dist/lib")).getParent();
-        var environment = Map.of("KAPTAN_DIST", dist.toString(), "KAPTAN_NO_AOT", "yes");
-        var first = TestCluster.ROOT.resolve(".kaptan-launcher-it-1");
-        var second = TestCluster.ROOT.resolve(".kaptan-launcher-it-2");
+    void clustersWithNamesHaveADirectoryOfTheirOwn() throws Exception {
+        var environment = Map.<String, String>of();
+        var named = TestCluster.ROOT.resolve(".kaptan-launcher-it");
         try {
-            launcher(environment, "up", "--name", "launcher-it-1");
-            launcher(environment, "up", "--name=launcher-it-2");
-            var ports = Files.readString(first.resolve("ports"));
-            assertThat(ports).matches("\\d+ \\d+\\n").isNotEqualTo("6443 2379\n");
-            assertThat(Files.readString(second.resolve("ports")).split("\\s"))
-                    .doesNotContain(ports.split("\\s"));
-            launcher(environment, "up", "--name", "launcher-it-1");
-            assertThat(first.resolve("ports")).as("after another start").hasContent(ports);
-            launcher(environment, "up", "--name", "launcher-it-1", "--port", "21443");
-            assertThat(first.resolve("ports"))
-                    .as("a port that was asked for")
-                    .hasContent("21443 " + ports.split("\\s")[1]);
-
-            Files.createDirectories(first.resolve("pki"));
+            Files.createDirectories(named.resolve("pki"));
             assertThat(launcher(environment, "list").output())
-                    .containsPattern("launcher-it-1 +stopped");
+                    .containsPattern("launcher-it +stopped");
         } finally {
-            for (var each : List.of(first, second)) {
-                if (Files.exists(each)) {
-                    TestCluster.delete(each);
-                }
-            }
+            TestCluster.delete(named);
         }
         assertThat(launcher(environment, "status", "--name", "../x").errors())
                 .contains("'../x' is no name for a cluster");
@@ -195,7 +187,7 @@ class LauncherIT {
     @Test
     void systemdStartsAClusterWithTheOptionsThatWereGiven() throws Exception {
         var systemd = FakeSystemd.in(directory.resolve("systemd"));
-        var environment = new HashMap<>(systemd.environment());
+        var environment = environment(systemd);
         environment.put("HTTPS_PROXY", "http://me:pass\"word$@proxy:3128");
         environment.put("JAVA_HOME", "");
         var data = directory.resolve("50% of $a");
@@ -203,11 +195,12 @@ class LauncherIT {
         assertThat(launcher(environment, "autostart", "on", at[0], at[1]).errors())
                 .contains("there is no cluster in " + data);
 
-        Files.createDirectories(data.resolve("pki"));
+        cluster(data);
         launcher(environment, "autostart", "on", "--nodes", "3", at[0], at[1]).orThrow();
         assertThat(systemd.setting("ExecStart"))
-                .contains("\"up\" \"--data-dir\"", "/50%% of $$a\"", "\"--nodes\" \"3\"");
-        assertThat(systemd.setting("WorkingDirectory")).isEqualTo("-" + TestCluster.ROOT);
+                .contains("\"up\" \"--data-dir\"")
+                .endsWith("/50%% of $$a\"");
+        assertThat(data.resolve("config.yaml")).content().contains("\nnodes: 3\n");
         assertThat(systemd.unit()).as("shown to everybody").doesNotContain("word");
         assertThat(systemd.unit()).as("none of its words ran").contains("# ./kaptan down waits");
         assertThat(data.resolve("autostart"))
@@ -235,12 +228,24 @@ class LauncherIT {
         assertThat(systemd.hasUnit()).as("the other's").isTrue();
     }
 
+    private static Path cluster(Path data) throws IOException {
+        DataFormat.claim(data);
+        Files.createDirectories(data.resolve("pki"));
+        return data;
+    }
+
+    private static Map<String, String> environment(FakeSystemd systemd) {
+        var environment = new HashMap<>(systemd.environment());
+        environment.putAll(BUILT);
+        return environment;
+    }
+
     /** It would start the cluster again: a process that is killed has failed. */
     @Test
     void systemdHearsBeforeAClusterIsKilledThatDoesNotEnd() throws Exception {
         var systemd = FakeSystemd.in(directory.resolve("systemd"));
-        var data = Files.createDirectories(directory.resolve("stuck/pki")).getParent();
-        launcher(systemd.environment(), "autostart", "on", "--data-dir", data.toString()).orThrow();
+        var data = cluster(directory.resolve("stuck"));
+        launcher(environment(systemd), "autostart", "on", "--data-dir", data.toString()).orThrow();
         var environment = new HashMap<>(systemd.environment());
         environment.put("root", TestCluster.ROOT.toString());
         environment.put("data", data.toString());
@@ -256,18 +261,25 @@ class LauncherIT {
     void rootHearsWhoMayReplaceWhatItStarts() throws Exception {
         assumeThat(System.getProperty("user.name")).isEqualTo("root");
         var systemd = FakeSystemd.in(directory.resolve("systemd"));
-        var data = Files.createDirectories(directory.resolve("shared/data/pki")).getParent();
+        var data = cluster(directory.resolve("shared/data"));
         Files.setPosixFilePermissions(
                 data.getParent(), PosixFilePermissions.fromString("rwxrwxrwx"));
         var on = new String[] {"autostart", "on", "--data-dir", data.toString()};
-        assertThat(launcher(systemd.environment(), on).output())
+        assertThat(launcher(environment(systemd), on).output())
                 .contains("Careful: ", data.getParent().toString());
     }
 
     @Test
     void aFormatOfLogsThatNobodyKnowsIsRefused() {
-        assertThat(launcher(Map.of(), "up", "--logging-format=xml").errors())
-                .contains("logs are written as text or json, not as 'xml'");
+        assertThat(
+                        launcher(
+                                        BUILT,
+                                        "up",
+                                        "--logging-format=xml",
+                                        "--data-dir",
+                                        directory.toString())
+                                .errors())
+                .contains("--logging-format must be text or json, not 'xml'");
     }
 
     @Test

@@ -49,7 +49,7 @@ class StateMembersIT {
 
             cluster.launcher("down").orThrow();
             assertThat(cluster.launcher("restore", file, "--force").orThrow())
-                    .contains("./kaptan up --state-members 3 starts");
+                    .contains("./kaptan up starts");
             cluster.start();
 
             assertThat(roles(cluster.launcher("status"))).isEqualTo(THREE);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A cluster of its own, started as users start it: by {@code ./kaptan up}. */
 public final class TestCluster implements AutoCloseable {
@@ -117,6 +118,19 @@ public final class TestCluster implements AutoCloseable {
                 .run(START);
     }
 
+    /** As {@link #launcher}, without the options that the cluster was started with. */
+    Command.Result plainLauncher(String... command) {
+        var words =
+                Stream.of(
+                        List.of("./kaptan"),
+                        List.of(command),
+                        List.of("--data-dir", dataDirectory.toString()));
+        return Command.of(words.flatMap(List::stream).toArray(String[]::new))
+                .in(ROOT)
+                .with(launcherEnvironment())
+                .run(START);
+    }
+
     private Map<String, String> launcherEnvironment() {
         var environment = new HashMap<>(settings);
         environment.put("KAPTAN_DIST", ROOT.resolve("standalone/target/kaptan").toString());
@@ -143,7 +157,17 @@ public final class TestCluster implements AutoCloseable {
 
     /** Ends the process as a power cut would. */
     void killHard() {
-        var pid = Long.parseLong(read(dataDirectory.resolve("run/kaptan.pid")).strip());
+        kill("run/supervisor.pid");
+        crash();
+    }
+
+    /** Ends the cluster's process and leaves its supervisor. */
+    void crash() {
+        kill("run/kaptan.pid");
+    }
+
+    private void kill(String pidFile) {
+        var pid = Long.parseLong(read(dataDirectory.resolve(pidFile)).strip());
         var process = ProcessHandle.of(pid).orElseThrow();
         process.destroyForcibly();
         process.onExit().join();

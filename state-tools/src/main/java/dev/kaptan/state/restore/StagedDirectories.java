@@ -18,8 +18,10 @@ import java.util.List;
  * count, and {@link #finish} goes on where a crash interrupted it. Before, none does.
  *
  * <p>What is replaced stays beside as {@code NAME.replaced} until the next replacement.
+ *
+ * @param names of all directories that may be replaced; nothing else below the parent is touched
  */
-public record StagedDirectories(Path parent) {
+public record StagedDirectories(Path parent, List<String> names) {
 
     private static final String COMMITTED = "restore-committed";
     private static final String RESTORING = ".restoring";
@@ -95,13 +97,11 @@ public record StagedDirectories(Path parent) {
         steps.add(() -> Files.move(staged, target, StandardCopyOption.ATOMIC_MOVE));
     }
 
-    private List<Path> stagedDirectories() throws IOException {
-        if (!Files.isDirectory(parent)) {
-            return List.of();
-        }
-        try (var children = Files.list(parent)) {
-            return children.filter(child -> child.toString().endsWith(RESTORING)).toList();
-        }
+    private List<Path> stagedDirectories() {
+        return names.stream()
+                .map(name -> parent.resolve(name + RESTORING))
+                .filter(Files::exists)
+                .toList();
     }
 
     /** A running member holds the lock in its directory. */

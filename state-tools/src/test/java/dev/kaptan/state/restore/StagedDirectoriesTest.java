@@ -18,7 +18,7 @@ class StagedDirectoriesTest {
 
     /** Two directories with old content, two staged with new. */
     private StagedDirectories staged(Path parent) throws IOException {
-        var directories = new StagedDirectories(Files.createDirectories(parent));
+        var directories = new StagedDirectories(Files.createDirectories(parent), NAMES);
         for (var name : NAMES) {
             Files.writeString(Files.createDirectories(parent.resolve(name)).resolve("file"), "old");
             Files.writeString(directories.stage(name).resolve("file"), "new");
@@ -41,6 +41,16 @@ class StagedDirectoriesTest {
                     .containsExactlyInAnyOrderElementsOf(NAMES);
         }
         assertThat(content(scratch.resolve("state"))).isEqualTo("old");
+    }
+
+    /** The parent of a member's directory belongs to the user. */
+    @Test
+    void otherFilesWithTheSameSuffixAreKept() throws Exception {
+        var users = Files.writeString(scratch.resolve("photos.restoring"), "precious");
+
+        staged(scratch).finish();
+
+        assertThat(users).hasContent("precious");
     }
 
     @Test
@@ -85,7 +95,7 @@ class StagedDirectoriesTest {
 
     @Test
     void aDirectoryThatWasNotThereIsSimplyMade() throws Exception {
-        var directories = new StagedDirectories(scratch);
+        var directories = new StagedDirectories(scratch, NAMES);
         Files.writeString(directories.stage("state").resolve("file"), "new");
 
         directories.commit(List.of("state"));
