@@ -1,7 +1,6 @@
 package dev.kaptan.state.ratis;
 
 import dev.kaptan.service.concurrent.CoalescedCall;
-import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.log.LogException;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.Membership;
@@ -64,11 +63,6 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private final RatisMembership membership;
     private final LogThreads threads = new LogThreads();
     private volatile boolean closed;
-
-    /** Reports the progress of a long recovery in the log only. */
-    public RatisLog(RatisSettings settings, ReplicatedMachine<R> machine) throws IOException {
-        this(settings, machine, message -> {});
-    }
 
     /**
      * Recovers what the directory holds; a single member has applied all of it when this returns,
@@ -189,7 +183,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     @Override
     public byte[] askLeader(byte[] question) {
         requireWorking();
-        return ask(PeerCall.ASK, question).rest();
+        return link.ask(PeerCall.ASK, question, deadline()).rest();
     }
 
     @Override
@@ -328,10 +322,6 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
 
     private Deadline deadline() {
         return Deadline.in(settings.requestTimeout());
-    }
-
-    private BytesReader ask(PeerCall call, byte[] content) {
-        return link.ask(call, content, deadline());
     }
 
     private MemberList members() {

@@ -48,6 +48,7 @@ public final class SmallLog {
                         SEGMENT_BYTES,
                         snapshotBytes,
                         requestTimeout),
-                machine);
+                machine,
+                message -> {});
     }
 }

@@ -223,7 +223,7 @@ public final class TestGroup<R, M extends ReplicatedMachine<R>> implements AutoC
 
     private Running<R, M> launch(String name, boolean joins, List<String> names, M machine)
             throws IOException {
-        var log = new RatisLog<>(settings(name, joins, names), machine);
+        var log = new RatisLog<>(settings(name, joins, names), machine, message -> {});
         var member = new Running<>(name, (ReplicatedLog<R>) log, machine);
         running.put(name, member);
         return member;

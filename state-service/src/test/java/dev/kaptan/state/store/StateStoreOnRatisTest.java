@@ -26,6 +26,7 @@ class StateStoreOnRatisTest extends StateStoreContract {
                         8 << 20,
                         32 << 20,
                         Duration.ofSeconds(20)),
-                machine);
+                machine,
+                message -> {});
     }
 }

@@ -143,7 +143,7 @@ class RestoredMemberTest {
                         1 << 20,
                         4 << 20,
                         Duration.ofSeconds(20));
-        return new RatisLog<>(settings, machine);
+        return new RatisLog<>(settings, machine, message -> {});
     }
 
     private static List<String> texts(MvccStore store) {
