@@ -62,6 +62,13 @@ record NodeRemoval(ClusterOptions options, List<String> nodes) {
         try (var client = ApiAccess.client(pki.kubeconfig("kubeconfig"))) {
             for (var node : nodes.reversed()) {
                 client.nodes().withName(node).delete();
+                // Those of DaemonSets, whose containers are gone already.
+                client.pods()
+                        .inAnyNamespace()
+                        .withField("spec.nodeName", node)
+                        .list()
+                        .getItems()
+                        .forEach(pod -> client.resource(pod).withGracePeriod(0).delete());
                 new DataLayout(options.dataDirectory()).deleteCredentials(node);
             }
             return "  drained and removed: %s%n".formatted(String.join(", ", nodes));

@@ -11,6 +11,18 @@ class RestartIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
+    private static final String DAEMON_SET =
+            """
+            apiVersion: apps/v1
+            kind: DaemonSet
+            metadata: {name: agent}
+            spec:
+              selector: {matchLabels: {app: agent}}
+              template:
+                metadata: {labels: {app: agent}}
+                spec: {containers: [{name: agent, image: "nginx:1.27"}]}
+            """;
+
     @Test
     void optionsSurviveACrashAndAPlainUpAndANodeIsRemovedOnlyWhenAsked() {
         try (var cluster = TestCluster.up(2, "--engine", "simulated", "--memory", "700Mi")) {
@@ -20,6 +32,8 @@ class RestartIT {
                     "bare",
                     "--image=nginx:1.27",
                     "--overrides={\"spec\":{\"nodeName\":\"node-2\"}}");
+            cluster.apply(DAEMON_SET).orThrow();
+            cluster.get("rollout", "status", "daemonset/agent", "--timeout=150s");
             cluster.get("rollout", "status", "deployment/web", "--timeout=150s");
             assertThat(nodesOfWeb(cluster)).contains("node-2");
 
@@ -70,6 +84,14 @@ class RestartIT {
 
         cluster.get("rollout", "status", "deployment/web", "--timeout=150s");
         assertThat(nodesOfWeb(cluster)).hasSize(4).containsOnly("node-1");
+        assertThat(
+                        cluster.get(
+                                "get",
+                                "pods",
+                                "--field-selector=spec.nodeName=node-2",
+                                "-o",
+                                "name"))
+                .isEmpty();
         assertThat(cluster.get("get", "nodes", "-o", "name")).isEqualTo("node/node-1");
         assertThat(cluster.dataDirectory().resolve("kubelet-node-2.conf")).doesNotExist();
         assertThat(cluster.plainLauncher("reset").orThrow()).contains("Everything in");
