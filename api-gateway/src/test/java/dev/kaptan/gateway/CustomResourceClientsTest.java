@@ -98,6 +98,14 @@ class CustomResourceClientsTest {
         return run(input, command.toArray(String[]::new));
     }
 
+    /** The Helm of {@code tools/install-test-tools} if it is installed, else that on the PATH. */
+    private static String helm() {
+        var folder =
+                System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
+        var installed = Path.of(folder, "helm");
+        return Files.isExecutable(installed) ? installed.toString() : "helm";
+    }
+
     private void requireInstalled(String... command) {
         boolean installed;
         try {
@@ -143,12 +151,12 @@ class CustomResourceClientsTest {
 
     @Test
     void helmInstallsAChartThatBringsItsKinds() throws Exception {
-        requireInstalled("helm", "version");
-        assertThat(run("", "helm", "install", "tabs", CHART.toString(), "--wait"))
+        requireInstalled(helm(), "version");
+        assertThat(run("", helm(), "install", "tabs", CHART.toString(), "--wait"))
                 .contains("STATUS: deployed");
-        assertThat(run("", "helm", "upgrade", "tabs", CHART.toString(), "--set", "spec=@daily"))
+        assertThat(run("", helm(), "upgrade", "tabs", CHART.toString(), "--set", "spec=@daily"))
                 .contains("REVISION: 2");
-        assertThat(run("", "helm", "uninstall", "tabs")).contains("uninstalled");
+        assertThat(run("", helm(), "uninstall", "tabs")).contains("uninstalled");
     }
 
     @Test

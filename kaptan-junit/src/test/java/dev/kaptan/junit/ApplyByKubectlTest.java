@@ -46,7 +46,8 @@ class ApplyByKubectlTest {
         Path file =
                 Files.writeString(
                         folder.resolve("map.yaml"),
-                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {%s}}"
+                        // kubectl 1.32 reads a file that starts with a brace as JSON.
+                        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {%s}"
                                 .formatted(data));
         var words = new ArrayList<>(List.of("apply", "-f", file.toString()));
         words.addAll(List.of(options));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 import java.time.Duration;
 import java.util.Map;
@@ -14,6 +15,9 @@ import java.util.Map;
  */
 @Tag("proof")
 @NeedsEngine
+@EnabledIf(
+        value = "dev.kaptan.standalone.it.Tools#helmInstalled",
+        disabledReason = "needs helm 3 or newer; tools/install-test-tools installs it")
 class ChartIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -54,7 +58,7 @@ class ChartIT {
 
     private static Command.Result helm(TestCluster cluster, String... words) {
         var all = new String[words.length + 1];
-        all[0] = "helm";
+        all[0] = Tools.helm();
         System.arraycopy(words, 0, all, 1, words.length);
         var settings =
                 Map.of("KUBECONFIG", cluster.kubeconfig().toString(), "HELM_NAMESPACE", "inside");

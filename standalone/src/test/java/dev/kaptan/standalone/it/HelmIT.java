@@ -6,6 +6,7 @@ import dev.kaptan.standalone.SparePorts;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -24,6 +25,9 @@ import java.util.Set;
  */
 @Tag("proof")
 @NeedsEngine
+@EnabledIf(
+        value = "dev.kaptan.standalone.it.Tools#helmInstalled",
+        disabledReason = "needs helm 3 or newer; tools/install-test-tools installs it")
 class HelmIT {
 
     private static final Duration LONG = Duration.ofMinutes(30);
@@ -156,7 +160,7 @@ class HelmIT {
     private static void helm(TestCluster cluster, String... words) {
         var settings =
                 Map.of("KUBECONFIG", cluster.kubeconfig().toString(), "HELM_NAMESPACE", "inside");
-        run("helm", settings, words).orThrow();
+        run(Tools.helm(), settings, words).orThrow();
     }
 
     private static Command.Result run(String tool, Map<String, String> settings, String... words) {

@@ -1,6 +1,8 @@
 package dev.kaptan.standalone.it;
 
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +20,17 @@ final class Tools {
         return missing.isEmpty();
     }
 
+    /** The Helm of {@code tools/install-test-tools} if it is installed, else that on the PATH. */
+    static String helm() {
+        var folder =
+                System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
+        var installed = Path.of(folder, "helm");
+        return Files.isExecutable(installed) ? installed.toString() : "helm";
+    }
+
     static boolean helmInstalled() {
         var missing = new ArrayList<String>();
-        require(missing, "helm", "helm", "version");
+        require(missing, "helm", helm(), "version");
         return missing.isEmpty() && kubectlInstalled();
     }
 

@@ -83,22 +83,27 @@ class ToolsOnMemoryClusterTest {
 
     @Test
     void helmTakesAChartThroughItsWholeLife() {
-        assertThat(run("helm", "install", "a", CHART, "--wait")).contains("STATUS: deployed");
+        assertThat(run(Tools.helm(), "install", "a", CHART, "--wait")).contains("STATUS: deployed");
         assertServed(2, "example.org/shop:1");
         assertThat(run("kubectl", "get", "tariffs", "-o", "jsonpath={.items[*].spec.percent}"))
                 .isEqualTo("19");
         var first = migration().getMetadata().getUid();
 
-        assertThat(run("helm", "upgrade", "a", CHART, "--wait", "--set=replicas=3,tag=2"))
+        assertThat(run(Tools.helm(), "upgrade", "a", CHART, "--wait", "--set=replicas=3,tag=2"))
                 .contains("REVISION: 2");
         assertServed(3, "example.org/shop:2");
         assertThat(migration().getMetadata().getUid()).as("the job ran again").isNotEqualTo(first);
 
-        assertThat(run("helm", "rollback", "a", "1", "--wait")).contains("Rollback was a success");
+        assertThat(run(Tools.helm(), "rollback", "a", "1", "--wait"))
+                .contains("Rollback was a success");
         assertServed(2, "example.org/shop:1");
-        assertThat(run("helm", "history", "a").lines()).hasSize(4).last().asString().contains("3");
+        assertThat(run(Tools.helm(), "history", "a").lines())
+                .hasSize(4)
+                .last()
+                .asString()
+                .contains("3");
 
-        assertThat(run("helm", "uninstall", "a", "--wait")).contains("uninstalled");
+        assertThat(run(Tools.helm(), "uninstall", "a", "--wait")).contains("uninstalled");
         assertThat(web()).isNull();
         assertThat(run("kubectl", "get", "tariffs", "-o", "name")).isEmpty();
         assertThat(run("kubectl", "get", "crd", "tariffs.shop.example.com", "-o", "name"))
