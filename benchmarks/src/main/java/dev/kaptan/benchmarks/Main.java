@@ -3,6 +3,7 @@ package dev.kaptan.benchmarks;
 import dev.kaptan.benchmarks.etcd.EtcdStores;
 import dev.kaptan.benchmarks.kubernetes.AdmissionCost;
 import dev.kaptan.benchmarks.kubernetes.ApiThroughput;
+import dev.kaptan.benchmarks.kubernetes.GetsBesideOpenApi;
 import dev.kaptan.benchmarks.kubernetes.GetsBesideWatches;
 import dev.kaptan.benchmarks.kubernetes.JobsAtRest;
 import dev.kaptan.benchmarks.kubernetes.ListNamespace;
@@ -38,6 +39,7 @@ public final class Main {
                     new ApiThroughput(),
                     new TwoServers(),
                     new GetsBesideWatches(),
+                    new GetsBesideOpenApi(),
                     new MemoryOfObjects(),
                     new SecretsBesideConfigMaps(),
                     new AdmissionCost(),

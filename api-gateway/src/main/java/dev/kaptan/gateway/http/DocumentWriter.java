@@ -32,14 +32,20 @@ final class DocumentWriter {
         response.setContentType(document.contentType());
         document.headers().forEach(response::setHeader);
         document.warnings().forEach(text -> response.addHeader("Warning", warning(text)));
-        boolean indented = forPeople(document, request);
+        var gzipped = document.content().gzipped();
+        boolean indented = gzipped == null && forPeople(document, request);
         if (isKnown(document, request)) {
             response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
         } else if (compressible(document, request)) {
             response.setHeader("Content-Encoding", "gzip");
             response.addHeader("Vary", "Accept-Encoding");
-            try (var out = new FastGzip(response.getOutputStream())) {
-                write(document, indented, out);
+            if (gzipped != null) {
+                response.setContentLengthLong(gzipped.length());
+                gzipped.writeTo(response.getOutputStream());
+            } else {
+                try (var out = new FastGzip(response.getOutputStream())) {
+                    write(document, indented, out);
+                }
             }
         } else {
             if (!indented) {

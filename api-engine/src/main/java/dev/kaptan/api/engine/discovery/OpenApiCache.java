@@ -1,94 +1,157 @@
 package dev.kaptan.api.engine.discovery;
 
+import dev.kaptan.api.engine.request.ApiResponse.Content;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.Kinds;
+import dev.kaptan.api.model.openapi.Fragment;
 import dev.kaptan.api.model.openapi.OpenApiDocuments;
 import dev.kaptan.api.model.status.ApiException;
 
-import org.jspecify.annotations.Nullable;
-
 import tools.jackson.databind.node.ObjectNode;
 
-import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** OpenAPI documents as bytes with their hash; they are large, so memory may be taken back. */
+/**
+ * The OpenAPI documents of one set of kinds. Each is built once, at its first request, and from the
+ * fragments of earlier documents where a kind has not changed (ADR 45).
+ */
 final class OpenApiCache {
 
     /** A document; the hash is upstream's: upper-case hexadecimal SHA-512. */
-    record Encoded(byte[] bytes, String hash) {
+    record Encoded(Content content, String hash) {
         static Encoded of(byte[] bytes) {
-            return new Encoded(bytes, Hashes.entityTag(bytes));
+            return new Encoded(Content.of(bytes), Hashes.entityTag(bytes));
         }
     }
 
-    private final OpenApiDocuments documents;
-    private final Map<String, SoftReference<Encoded>> encoded = new ConcurrentHashMap<>();
-    private final Map<String, String> hashes = new ConcurrentHashMap<>();
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
-    OpenApiCache(OpenApiDocuments documents) {
-        this.documents = documents;
+    /** kubectl needs a small v3 document for most commands, which must not queue behind v2. */
+    private static final Executor V2_BUILDER = builder("openapi-v2");
+
+    private static final Executor V3_BUILDER = builder("openapi-v3");
+
+    private final OpenApiDocuments documents;
+    private final Set<String> v3Paths;
+    private final Map<String, Future<Encoded>> built = new ConcurrentHashMap<>();
+
+    /** By kind and {@link Fragment.OfKind#key}. The outer map is filled by the constructor only. */
+    private final IdentityHashMap<Kind, Map<String, DeflatedFragment>> fragments =
+            new IdentityHashMap<>();
+
+    OpenApiCache(Kinds kinds) {
+        this(kinds, new IdentityHashMap<>());
     }
 
-    /** A cache for other kinds, which begins with those documents of OpenAPI v3 that stay. */
-    OpenApiCache with(OpenApiDocuments others) {
-        var next = new OpenApiCache(others);
-        for (String path : documents.v3Paths()) {
-            String hash = hashes.get(path);
-            if (hash != null && others.hasSameV3(path, documents)) {
-                next.hashes.put(path, hash);
-                var reference = encoded.get(path);
-                if (reference != null) {
-                    next.encoded.put(path, reference);
-                }
+    private OpenApiCache(
+            Kinds kinds, IdentityHashMap<Kind, Map<String, DeflatedFragment>> earlier) {
+        documents = new OpenApiDocuments(kinds, Version.GIT_VERSION);
+        v3Paths = new LinkedHashSet<>(documents.v3Paths());
+        kinds.all()
+                .forEach(kind ->
+                        fragments.put(kind, earlier.getOrDefault(kind, new ConcurrentHashMap<>())));
+    }
+
+    /**
+     * One platform thread: only one fragment at a time is a tree in the heap, and the operating
+     * system preempts the work, which on a virtual thread would keep a carrier from other requests.
+     */
+    private static Executor builder(String name) {
+        return new ThreadPoolExecutor(
+                0,
+                1,
+                IDLE_TIMEOUT.toSeconds(),
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name(name).factory());
+    }
+
+    /** A cache for other kinds, which keeps the fragments and v3 documents that stay the same. */
+    OpenApiCache with(Kinds others) {
+        var next = new OpenApiCache(others, fragments);
+        for (String path : v3Paths) {
+            var document = built.get(path);
+            if (document != null && next.documents.hasSameV3(path, documents)) {
+                next.built.put(path, document);
             }
         }
         return next;
     }
 
     Encoded v2() {
-        return encoded("v2", () -> Json.bytes(documents.v2()));
+        return encoded("v2", V2_BUILDER, documents::v2);
     }
 
     Encoded v2Protobuf() {
-        return encoded("v2 protobuf", documents::v2Protobuf);
+        return encoded("v2 protobuf", V2_BUILDER, documents::v2Protobuf);
     }
 
     /**
      * @throws ApiException NotFound where there is no such path
      */
     Encoded v3(String path) {
-        if (!documents.v3Paths().contains(path)) {
+        if (!v3Paths.contains(path)) {
             throw ApiException.unknownPath();
         }
-        return encoded(path, () -> Json.bytes(documents.v3(path)));
+        return encoded(path, V3_BUILDER, () -> documents.v3(path));
     }
 
     /** {@code /openapi/v3}: where the documents are, with a hash that changes when they do. */
-    Encoded v3Index() {
-        return encoded("v3", () -> Json.bytes(index()));
-    }
-
-    private ObjectNode index() {
+    ObjectNode v3Index() {
         ObjectNode index = Json.object();
         ObjectNode paths = index.putObject("paths");
-        for (String path : documents.v3Paths()) {
-            String hash = hashes.computeIfAbsent(path, key -> v3(key).hash());
-            paths.putObject(path).put("serverRelativeURL", "/openapi/v3/" + path + "?hash=" + hash);
+        for (String path : v3Paths) {
+            paths.putObject(path)
+                    .put("serverRelativeURL", "/openapi/v3/" + path + "?hash=" + v3(path).hash());
         }
         return index;
     }
 
-    private Encoded encoded(String key, Supplier<byte[]> document) {
-        var reference = encoded.get(key);
-        @Nullable Encoded known = reference == null ? null : reference.get();
-        if (known != null) {
-            return known;
+    private Encoded encoded(String name, Executor builder, Supplier<List<Fragment>> document) {
+        Future<Encoded> pending =
+                built.computeIfAbsent(
+                        name,
+                        absent ->
+                                CompletableFuture.supplyAsync(
+                                        () -> build(document.get()), builder));
+        try {
+            return pending.get();
+        } catch (ExecutionException failed) {
+            built.remove(name, pending);
+            throw ApiException.internalError(Objects.requireNonNullElse(failed.getCause(), failed));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ApiException.timeout("the OpenAPI document is still being built", 1);
         }
-        byte[] bytes = document.get();
-        var made = Encoded.of(bytes);
-        encoded.put(key, new SoftReference<>(made));
-        return made;
+    }
+
+    private Encoded build(List<Fragment> document) {
+        var whole = new CompressedDocument(document.stream().map(this::deflated).toList());
+        return new Encoded(whole, whole.hash());
+    }
+
+    private DeflatedFragment deflated(Fragment fragment) {
+        return switch (fragment) {
+            case Fragment.Shared(var bytes) -> DeflatedFragment.of(bytes.get());
+            case Fragment.OfKind(Kind kind, String key, var bytes) ->
+                    Objects.requireNonNull(fragments.get(kind))
+                            .computeIfAbsent(key, absent -> DeflatedFragment.of(bytes.get()));
+        };
     }
 }

@@ -132,10 +132,6 @@ final class RemoteApis {
                         .put("serverRelativeURL", SCHEMAS + path + "?hash=" + document.hash()));
     }
 
-    boolean isEmpty() {
-        return versions.isEmpty();
-    }
-
     /**
      * The schemas at a path; null where this server has to know them.
      *

@@ -9,7 +9,6 @@ import dev.kaptan.api.engine.request.ApiResponse.Content;
 import dev.kaptan.api.engine.request.ApiResponse.Document;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kinds;
-import dev.kaptan.api.model.openapi.OpenApiDocuments;
 import dev.kaptan.api.model.status.ApiException;
 
 import tools.jackson.databind.node.ArrayNode;
@@ -68,7 +67,7 @@ public final class ServerDocuments {
         }
 
         static Described of(Kinds kinds) {
-            return new Described(kinds, new RemoteApis(List.of()), new OpenApiCache(all(kinds)));
+            return new Described(kinds, new RemoteApis(List.of()), new OpenApiCache(kinds));
         }
 
         boolean isOf(Kinds served, List<RemoteVersion> versions) {
@@ -79,19 +78,19 @@ public final class ServerDocuments {
             return new Described(
                     served,
                     remote.areOf(versions) ? remote : new RemoteApis(versions),
-                    kinds == served ? openApi : openApi.with(all(served)));
+                    kinds == served ? openApi : openApi.with(served));
         }
 
+        /** Not computed inside the map: building the documents would block discovery. */
         OpenApiCache.Encoded v3Index() {
-            return remote.isEmpty()
-                    ? openApi.v3Index()
-                    : merged.computeIfAbsent("openapi/v3", path -> wholeIndex());
-        }
-
-        private OpenApiCache.Encoded wholeIndex() {
-            ObjectNode index = Json.parseObject(openApi.v3Index().bytes());
-            remote.putInto(index);
-            return OpenApiCache.Encoded.of(Json.bytes(index));
+            var known = merged.get("openapi/v3");
+            if (known == null) {
+                ObjectNode index = openApi.v3Index();
+                remote.putInto(index);
+                known = OpenApiCache.Encoded.of(Json.bytes(index));
+                merged.put("openapi/v3", known);
+            }
+            return known;
         }
 
         OpenApiCache.Encoded v3(String path) {
@@ -110,17 +109,13 @@ public final class ServerDocuments {
                                                     discovery.aggregated(form.version(), groups))));
             return encoded(document, form.contentType(), PUBLIC);
         }
-
-        private static OpenApiDocuments all(Kinds kinds) {
-            return new OpenApiDocuments(kinds, Version.GIT_VERSION);
-        }
     }
 
     private final Supplier<Kinds> kinds;
     private final Supplier<List<RemoteVersion>> remote;
     private final HealthDocuments health;
     private final String serverAddress;
-    private volatile Described described;
+    private Described described;
 
     /**
      * @param kinds that are served now
@@ -139,7 +134,8 @@ public final class ServerDocuments {
         this.described = Described.of(kinds.get());
     }
 
-    private Described described() {
+    /** Synchronized so that concurrent requests share one cache, and so one build of a document. */
+    private synchronized Described described() {
         Described known = described;
         Kinds served = kinds.get();
         List<RemoteVersion> versions = remote.get();
@@ -256,7 +252,7 @@ public final class ServerDocuments {
         var headers = new HashMap<>(caching);
         headers.put("ETag", "\"" + document.hash() + "\"");
         headers.put("Vary", "Accept");
-        return new Document(200, contentType, Content.of(document.bytes()), List.of(), headers);
+        return new Document(200, contentType, document.content(), List.of(), headers);
     }
 
     private static Document json(ObjectNode tree) {

@@ -112,6 +112,13 @@ public sealed interface ApiResponse {
             return length();
         }
 
+        /**
+         * The same bytes in the gzip format, if they are kept so; such content is never indented.
+         */
+        default @Nullable Content gzipped() {
+            return null;
+        }
+
         static Content of(byte[] bytes) {
             return new Content() {
                 @Override

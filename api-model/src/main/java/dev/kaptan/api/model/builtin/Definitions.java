@@ -31,6 +31,11 @@ public final class Definitions {
         return definition;
     }
 
+    /** Whether upstream has a definition of that name. */
+    public static boolean has(String name) {
+        return Definitions.class.getResource("index/definitions/" + name + ".json") != null;
+    }
+
     private static ObjectNode definition(String name) {
         return (ObjectNode) Json.parse(resource("definitions/" + name + ".json"));
     }

@@ -1,7 +1,6 @@
 package dev.kaptan.api.model.openapi;
 
 import dev.kaptan.api.model.builtin.Definitions;
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.openapi.Operation.Gvk;
@@ -9,19 +8,28 @@ import dev.kaptan.api.model.openapi.Operation.Gvk;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
-/** Documents under {@code /openapi} for a set of kinds. They are built on each call: cache them. */
+/** Documents under {@code /openapi} for a set of kinds, as fragments that the caller caches. */
 public final class OpenApiDocuments {
+
+    /**
+     * All that the schema of a CRD can refer to. It is not searched: {@code $ref} is data there.
+     */
+    private static final List<String> METADATA =
+            List.of(
+                    "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta",
+                    "io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta");
 
     private final Kinds kinds;
     private final String gitVersion;
-    private final Map<String, Kind> own = new HashMap<>();
+    private final Map<String, List<Kind>> byV3Path = new LinkedHashMap<>();
 
     /**
      * @param gitVersion shown as the documents' version, for example {@code v1.36.0}
@@ -30,98 +38,128 @@ public final class OpenApiDocuments {
         this.kinds = kinds;
         this.gitVersion = gitVersion;
         for (Kind kind : kinds.all()) {
-            if (kind.strategy().customSchema() != null) {
-                own.put(kind.definition(), kind);
-                own.put(kind.definition() + "List", kind);
-            }
+            byV3Path.computeIfAbsent(
+                            v3Path(kind.group(), kind.version()), path -> new ArrayList<>())
+                    .add(kind);
         }
     }
 
-    /** {@code /openapi/v2}: everything in one document. */
-    public ObjectNode v2() {
-        ObjectNode document = Json.object().put("swagger", "2.0");
-        info(document);
-        ObjectNode paths = document.putObject("paths");
-        Set<String> roots = new HashSet<>();
-        for (Kind kind : kinds.all()) {
-            roots.add(kind.definition());
-            for (PathItem item : paths(kind)) {
-                V2Writer.write(paths, item);
-                roots.addAll(referred(item));
-            }
-        }
-        ObjectNode all = document.putObject("definitions");
-        DefinitionClosure.of(
-                        roots,
-                        name ->
-                                own.containsKey(name)
-                                        ? V2Custom.of(custom(name))
-                                        : Definitions.openApi(name))
-                .forEach(all::set);
-        security(document.putObject("securityDefinitions"));
-        document.putArray("security").addObject().putArray("BearerToken");
-        return document;
+    /** {@code /openapi/v2}: everything in one JSON document. */
+    public List<Fragment> v2() {
+        return document(DocumentFormat.V2_JSON, kinds.all());
     }
 
     /** {@link #v2} as the message {@code openapi.v2.Document} of the gnostic project. */
-    public byte[] v2Protobuf() {
-        return V2Protobuf.encode(v2());
+    public List<Fragment> v2Protobuf() {
+        return document(DocumentFormat.V2_PROTOBUF, kinds.all());
     }
 
     /** Paths below {@code /openapi/v3/}, for example {@code api/v1} and {@code apis/apps/v1}. */
     public List<String> v3Paths() {
         var paths = new ArrayList<String>();
         for (String group : kinds.groups()) {
-            for (String version : kinds.versions(group)) {
-                paths.add(GroupNames.path(group, version).substring(1));
-            }
+            kinds.versions(group).forEach(version -> paths.add(v3Path(group, version)));
         }
         return paths;
     }
 
     /**
-     * The document of one of {@link #v3Paths}.
+     * The JSON document of one of {@link #v3Paths}.
      *
      * @throws IllegalArgumentException for another path
      */
-    public ObjectNode v3(String path) {
-        List<Kind> served = described(path);
-        if (served.isEmpty()) {
+    public List<Fragment> v3(String path) {
+        List<Kind> served = byV3Path.get(path);
+        if (served == null) {
             throw new IllegalArgumentException("no kind is served below " + path);
         }
-        ObjectNode document = Json.object().put("openapi", "3.0.0");
-        info(document);
-        ObjectNode paths = document.putObject("paths");
-        Set<String> roots = new HashSet<>();
-        for (Kind kind : served) {
-            roots.add(kind.definition());
-            for (PathItem item : paths(kind)) {
-                V3Writer.write(paths, item);
-                roots.addAll(referred(item));
-            }
-        }
-        ObjectNode components = document.putObject("components");
-        ObjectNode schemas = components.putObject("schemas");
-        DefinitionClosure.of(
-                        roots,
-                        name -> own.containsKey(name) ? custom(name) : Definitions.openApi(name))
-                .forEach((name, each) -> schemas.set(name, V3Schemas.of(name, each)));
-        security(components.putObject("securitySchemes"));
-        document.putArray("security").addObject().putArray("BearerToken");
-        return document;
-    }
-
-    private List<Kind> described(String path) {
-        return kinds.all().stream().filter(kind -> documentOf(kind).equals(path)).toList();
+        return document(DocumentFormat.V3_JSON, served);
     }
 
     /** Whether the document at one of {@link #v3Paths} is the same as that of other kinds. */
     public boolean hasSameV3(String path, OpenApiDocuments other) {
-        return described(path).equals(other.described(path));
+        return Objects.equals(byV3Path.get(path), other.byV3Path.get(path));
     }
 
-    private static String documentOf(Kind kind) {
-        return GroupNames.path(kind.group(), kind.version()).substring(1);
+    private static String v3Path(String group, String version) {
+        return GroupNames.path(group, version).substring(1);
+    }
+
+    private List<Fragment> document(DocumentFormat format, List<Kind> described) {
+        var fragments = new ArrayList<Fragment>();
+        var separator = new Fragment.Shared(format::separator);
+        fragments.add(new Fragment.Shared(() -> format.start(gitVersion)));
+        for (Kind kind : described) {
+            if (!kind.plural().isEmpty()) {
+                if (fragments.size() > 1) {
+                    fragments.add(separator);
+                }
+                fragments.add(
+                        new Fragment.OfKind(
+                                kind, format + " paths", () -> format.paths(paths(kind))));
+            }
+        }
+        fragments.add(new Fragment.Shared(format::middle));
+        fragments.add(new Fragment.Shared(() -> format.definitions(builtIn(described))));
+        Set<String> taken = new HashSet<>();
+        for (Kind kind : described) {
+            List<String> names = customNames(kind, taken);
+            if (!names.isEmpty()) {
+                fragments.add(separator);
+                fragments.add(
+                        new Fragment.OfKind(
+                                kind, format + " " + names, () -> custom(format, kind, names)));
+            }
+        }
+        fragments.add(new Fragment.Shared(format::end));
+        return fragments;
+    }
+
+    /** The built-in definitions that kinds and their paths refer to. */
+    private Map<String, ObjectNode> builtIn(List<Kind> described) {
+        Set<String> roots = new HashSet<>();
+        for (Kind kind : described) {
+            Set<String> referred = new HashSet<>(Set.of(kind.definition()));
+            for (PathItem item : paths(kind)) {
+                for (Operation operation : item.operations()) {
+                    referred.add(operation.request());
+                    referred.add(operation.response());
+                }
+            }
+            if (isCustom(kind)) {
+                ownNames(kind).forEach(referred::remove);
+                referred.addAll(METADATA);
+            }
+            roots.addAll(referred);
+        }
+        return DefinitionClosure.of(roots, Definitions::openApi);
+    }
+
+    /**
+     * The definitions that a CRD adds. It replaces neither a built-in one nor that of another CRD.
+     */
+    private static List<String> customNames(Kind kind, Set<String> taken) {
+        return isCustom(kind)
+                ? ownNames(kind).stream()
+                        .filter(name -> !Definitions.has(name) && taken.add(name))
+                        .toList()
+                : List.of();
+    }
+
+    private static byte[] custom(DocumentFormat format, Kind kind, List<String> names) {
+        Map<String, ObjectNode> all = kind.strategy().definitions();
+        var definitions = new TreeMap<String, ObjectNode>();
+        names.forEach(name ->
+                definitions.put(name, format.custom(Objects.requireNonNull(all.get(name), name))));
+        return format.definitions(definitions);
+    }
+
+    private static boolean isCustom(Kind kind) {
+        return kind.strategy().customSchema() != null;
+    }
+
+    private static List<String> ownNames(Kind kind) {
+        return List.of(kind.definition(), kind.definition() + "List");
     }
 
     private List<PathItem> paths(Kind kind) {
@@ -131,32 +169,5 @@ public final class OpenApiDocuments {
     private String definition(Gvk about) {
         Kind kind = kinds.byKind(about.group(), about.version(), about.kind());
         return kind == null ? "" : kind.definition();
-    }
-
-    /** The definition that a kind of a CustomResourceDefinition brings along. */
-    private ObjectNode custom(String name) {
-        Kind kind = Objects.requireNonNull(own.get(name), name);
-        return Objects.requireNonNull(kind.strategy().definitions().get(name), name);
-    }
-
-    private static Set<String> referred(PathItem item) {
-        Set<String> names = new HashSet<>();
-        for (Operation operation : item.operations()) {
-            names.add(operation.request());
-            names.add(operation.response());
-        }
-        return names;
-    }
-
-    private void info(ObjectNode document) {
-        document.putObject("info").put("title", "Kubernetes").put("version", gitVersion);
-    }
-
-    private static void security(ObjectNode schemes) {
-        schemes.putObject("BearerToken")
-                .put("description", "Bearer Token authentication")
-                .put("in", "header")
-                .put("name", "authorization")
-                .put("type", "apiKey");
     }
 }

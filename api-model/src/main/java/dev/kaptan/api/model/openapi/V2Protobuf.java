@@ -53,6 +53,13 @@ final class V2Protobuf {
                 .member("items", 23, within(1, message(SCHEMA)))
                 .member("allOf", 24, each(message(SCHEMA)))
                 .member("properties", 25, map(1, message(SCHEMA)))
+                .member(
+                        "externalDocs",
+                        29,
+                        message(
+                                new MessageShape()
+                                        .member("description", 1, TEXT)
+                                        .member("url", 2, TEXT)))
                 .member("example", 30, ANY)
                 .extensions(31);
     }

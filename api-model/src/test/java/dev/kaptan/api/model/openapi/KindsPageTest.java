@@ -41,7 +41,8 @@ class KindsPageTest {
                     .formatted(COMMAND);
 
     private final ApiExtract own =
-            ApiExtract.of(new OpenApiDocuments(BuiltInKinds.kinds(), "v1.36.0").v2());
+            ApiExtract.of(
+                    Fragments.tree(new OpenApiDocuments(BuiltInKinds.kinds(), "v1.36.0").v2()));
     private final ApiExtract upstream = upstream();
     private final LeftOut leftOut = leftOut();
 

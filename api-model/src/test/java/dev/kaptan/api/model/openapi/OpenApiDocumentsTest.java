@@ -26,21 +26,23 @@ class OpenApiDocumentsTest {
     void describesASmallGroupAsTheGoldenFileDoes() throws IOException {
         Golden.check(
                 "openapi/v3-coordination.json",
-                Json.pretty(documents.v3("apis/coordination.k8s.io/v1")));
+                Json.pretty(Fragments.tree(documents.v3("apis/coordination.k8s.io/v1"))));
     }
 
     @Test
     void everyReferenceHasATarget() {
-        assertThat(dangling(documents.v2(), "/definitions/")).isEmpty();
+        assertThat(dangling(Fragments.tree(documents.v2()), "/definitions/")).isEmpty();
         for (String path : documents.v3Paths()) {
-            assertThat(dangling(documents.v3(path), "/components/schemas/")).as(path).isEmpty();
+            assertThat(dangling(Fragments.tree(documents.v3(path)), "/components/schemas/"))
+                    .as(path)
+                    .isEmpty();
         }
     }
 
     @Test
     void operationIdsAreUnique() {
         List<String> ids = new ArrayList<>();
-        for (JsonNode path : documents.v2().path("paths")) {
+        for (JsonNode path : Fragments.tree(documents.v2()).path("paths")) {
             path.forEach(operation -> {
                 if (operation.has("operationId")) {
                     ids.add(operation.path("operationId").asString());
@@ -53,7 +55,8 @@ class OpenApiDocumentsTest {
     @Test
     void containersSayHowTheyMerge() {
         JsonNode containers =
-                documents.v2().at("/definitions/io.k8s.api.core.v1.PodSpec/properties/containers");
+                Fragments.tree(documents.v2())
+                        .at("/definitions/io.k8s.api.core.v1.PodSpec/properties/containers");
         assertThat(containers.path("x-kubernetes-patch-merge-key").asString()).isEqualTo("name");
         assertThat(containers.path("x-kubernetes-list-type").asString()).isEqualTo("map");
     }
@@ -65,8 +68,7 @@ class OpenApiDocumentsTest {
     @Test
     void fieldsAreDescribed() {
         var silent = new ArrayList<String>();
-        documents
-                .v2()
+        Fragments.tree(documents.v2())
                 .path("definitions")
                 .forEachEntry((type, schema) ->
                         schema.path("properties")
@@ -84,8 +86,7 @@ class OpenApiDocumentsTest {
     @Test
     void namesTheKindOfEveryDefinitionThatIsOne() {
         JsonNode kind =
-                documents
-                        .v2()
+                Fragments.tree(documents.v2())
                         .at(
                                 "/definitions/io.k8s.api.apps.v1.Deployment/x-kubernetes-group-version-kind/0");
         assertThat(kind)

@@ -20,7 +20,8 @@ class V2ProtobufTest {
     private static final OpenApiDocuments DOCUMENTS =
             new OpenApiDocuments(BuiltInKinds.kinds(), "v1.36.0");
 
-    private final UnknownFieldSet document = parse(ByteString.copyFrom(DOCUMENTS.v2Protobuf()));
+    private final UnknownFieldSet document =
+            parse(ByteString.copyFrom(Fragments.bytes(DOCUMENTS.v2Protobuf())));
 
     private static UnknownFieldSet parse(ByteString message) {
         try {
@@ -31,7 +32,8 @@ class V2ProtobufTest {
     }
 
     private static UnknownFieldSet message(UnknownFieldSet outer, int field) {
-        return parse(outer.getField(field).getLengthDelimitedList().getFirst());
+        // Parsers merge all occurrences of a message field.
+        return parse(ByteString.copyFrom(outer.getField(field).getLengthDelimitedList()));
     }
 
     private static String text(UnknownFieldSet outer, int field) {
@@ -49,7 +51,7 @@ class V2ProtobufTest {
 
     @Test
     void hasEveryDefinitionAndPathOfTheJsonForm() {
-        var json = DOCUMENTS.v2();
+        var json = Fragments.tree(DOCUMENTS.v2());
 
         assertThat(named(message(document, 9), 1).keySet())
                 .containsExactlyInAnyOrderElementsOf(json.path("definitions").propertyNames());

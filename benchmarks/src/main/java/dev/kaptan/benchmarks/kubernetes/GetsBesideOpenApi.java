@@ -1,0 +1,183 @@
+package dev.kaptan.benchmarks.kubernetes;
+
+import dev.kaptan.benchmarks.Arguments;
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.Report;
+import dev.kaptan.benchmarks.Sample;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** The latency of a get while clients download OpenAPI documents of many CRDs. */
+public final class GetsBesideOpenApi implements Benchmark {
+
+    private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final String JSON = "application/json";
+    private static final String PROTOBUF =
+            "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
+    private static final Duration PERIOD = Duration.ofMillis(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration BASELINE = Duration.ofSeconds(5);
+
+    private record Download(String name, String path, String accept, String encoding) {}
+
+    private static final List<Download> DOWNLOADS =
+            List.of(
+                    new Download("v2 protobuf", "/openapi/v2", PROTOBUF, "identity"),
+                    new Download("v2 protobuf, gzip", "/openapi/v2", PROTOBUF, "gzip"),
+                    new Download("v2 JSON", "/openapi/v2", JSON, "identity"),
+                    new Download("v2 JSON, gzip", "/openapi/v2", JSON, "gzip"),
+                    new Download("v3 index", "/openapi/v3", JSON, "gzip"));
+
+    @Override
+    public String name() {
+        return "openapi";
+    }
+
+    @Override
+    public String summary() {
+        return "latency of gets beside OpenAPI downloads; the CRDs stay in the cluster:"
+                + " --kubeconfig=FILE --crds=FILE (one JSON object a line) --clients=3";
+    }
+
+    @Override
+    public Report run(Arguments arguments) throws Exception {
+        Path crds = Path.of(arguments.required("crds"));
+        int clients = arguments.number("clients", 3);
+        var report =
+                Report.of("beside", "seconds", "MB each", "gets", "p50, ms", "p99, ms", "max, ms");
+        try (Api api = Api.open(arguments);
+                Api downloader = Api.open(arguments)) {
+            install(api, crds);
+            Callable<Long> pause =
+                    () -> {
+                        Thread.sleep(BASELINE);
+                        return 0L;
+                    };
+            measure(Report.of("", "", "", "", "", "", ""), "warm-up", api, List.of(pause));
+            measure(report, "nothing", api, List.of(pause));
+            for (String round : List.of("first", "again", "after a new CRD")) {
+                if (round.startsWith("after")) {
+                    addCrd(api);
+                }
+                for (Download each : DOWNLOADS) {
+                    measure(
+                            report,
+                            each.name() + ", " + round,
+                            api,
+                            Collections.nCopies(clients, () -> download(downloader, each)));
+                }
+            }
+        }
+        return report;
+    }
+
+    private static void install(Api api, Path crds) throws IOException {
+        int installed = 0;
+        try (var lines = Files.newBufferedReader(crds)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                String crd = line;
+                try {
+                    api.ignoringRepetition(() -> api.post(CRDS, crd));
+                    installed++;
+                } catch (Api.Refused refused) {
+                    System.err.println(refused.getMessage());
+                }
+            }
+        }
+        System.err.println(installed + " CRDs are installed");
+    }
+
+    private static void addCrd(Api api) throws InterruptedException {
+        String group = "g" + System.nanoTime() + ".example.com";
+        api.post(
+                CRDS,
+                """
+                {"metadata": {"name": "things.%1$s"}, "spec": {"group": "%1$s", "scope": "Cluster",
+                 "names": {"plural": "things", "kind": "Thing"}, "versions": [{"name": "v1",
+                 "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}}]}}
+                """
+                        .formatted(group));
+        while (!api.get("/apis").contains(group)) {
+            Thread.sleep(PERIOD);
+        }
+    }
+
+    /** Returns the bytes on the wire, which it does not keep. */
+    private static long download(Api api, Download download) throws Exception {
+        var http = api.client().getHttpClient();
+        var request =
+                http.newHttpRequestBuilder()
+                        .uri(
+                                api.client()
+                                        .getMasterUrl()
+                                        .toURI()
+                                        .resolve(download.path())
+                                        .toString())
+                        .setHeader("Accept", download.accept())
+                        .setHeader("Accept-Encoding", download.encoding())
+                        .timeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                        .build();
+        var response = http.sendAsync(request, InputStream.class).get();
+        try (var body = response.body()) {
+            if (!response.isSuccessful()) {
+                throw new IllegalStateException(download.name() + ": status " + response.code());
+            }
+            return body.transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    /** Gets start at a fixed rate, so that a stall counts for every get that it delays. */
+    private static void measure(Report report, String name, Api api, List<Callable<Long>> work)
+            throws Exception {
+        try (var threads = Executors.newCachedThreadPool()) {
+            long start = System.nanoTime();
+            List<Future<Long>> running = work.stream().map(threads::submit).toList();
+            var gets = new ArrayList<Future<Double>>();
+            do {
+                gets.add(threads.submit(() -> millisOfGet(api)));
+                Thread.sleep(PERIOD);
+            } while (!running.stream().allMatch(Future::isDone));
+            double seconds = (System.nanoTime() - start) / 1e9;
+            long bytes = 0;
+            for (var each : running) {
+                bytes = each.get();
+            }
+            var millis = new double[gets.size()];
+            for (int i = 0; i < millis.length; i++) {
+                millis[i] = gets.get(i).get();
+            }
+            var latency = Sample.of(millis);
+            report.row(
+                    name,
+                    rounded(seconds),
+                    rounded(bytes / 1e6),
+                    millis.length,
+                    rounded(latency.median()),
+                    rounded(latency.quantile(0.99)),
+                    rounded(latency.quantile(1)));
+        }
+    }
+
+    private static double millisOfGet(Api api) {
+        long start = System.nanoTime();
+        api.get("/api/v1/namespaces/default");
+        return (System.nanoTime() - start) / 1e6;
+    }
+
+    private static String rounded(double value) {
+        return String.format(Locale.ROOT, "%.1f", value);
+    }
+}
