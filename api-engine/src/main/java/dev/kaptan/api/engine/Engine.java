@@ -56,6 +56,7 @@ import dev.kaptan.api.engine.read.ListVerb;
 import dev.kaptan.api.engine.read.WatchVerb;
 import dev.kaptan.api.engine.request.ApiRequest;
 import dev.kaptan.api.engine.request.ApiResponse;
+import dev.kaptan.api.engine.request.RequestInfo;
 import dev.kaptan.api.engine.resource.ResourceRegistry;
 import dev.kaptan.api.engine.resource.Resources;
 import dev.kaptan.api.engine.review.Reviews;
@@ -337,10 +338,33 @@ final class Engine implements ApiServer {
             if (remote != null) {
                 return remote;
             }
+            awaitDefinitions(request.info());
             return request.info().resourceRequest() ? requests.serve(request) : document(request);
         } catch (StoreException e) {
             throw unanswered(request, e);
         }
+    }
+
+    /** A client that saw a CRD Established on any server finds its resource on this one, too. */
+    private void awaitDefinitions(RequestInfo info) {
+        if (info.resourceRequest()) {
+            if (registry.current().find(info.apiGroup(), info.apiVersion(), info.resource()) == null
+                    && isCustomGroup(info.apiGroup())) {
+                definitions.awaitServed(info.resource() + "." + info.apiGroup());
+            }
+            return;
+        }
+        String[] parts = info.path().split("/", -1);
+        if (parts.length > 1
+                && parts[1].equals("apis")
+                && (parts.length == 2 || parts[2].isEmpty() || isCustomGroup(parts[2]))) {
+            definitions.awaitAllServed();
+        }
+    }
+
+    /** The group of a CRD has a dot. */
+    private boolean isCustomGroup(String group) {
+        return group.contains(".") && resources.kinds().versions(group).isEmpty();
     }
 
     private ApiResponse document(ApiRequest request) {

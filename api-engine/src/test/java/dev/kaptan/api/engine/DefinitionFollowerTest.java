@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,12 +66,32 @@ class DefinitionFollowerTest {
         try (var other = new TestServer(Clock.systemUTC(), cluster.store)) {
             definitions.serve(Definitions.definition("crontabs"));
             var there = new Definitions(other);
-            there.awaitCode(objects("crontabs"), 200);
+            assertThat(there.codeOf(objects("crontabs"))).isEqualTo(200);
             cluster.post(objects("crontabs"), "{\"metadata\":{\"name\":\"a\"}}");
             other.delete(Definitions.PATH + "/crontabs.example.com");
             definitions.awaitGone("crontabs.example.com");
             definitions.awaitCode(objects("crontabs"), 404);
             there.awaitCode(objects("crontabs"), 404);
+        }
+    }
+
+    /** A load balancer may send the request after {@code kubectl wait} to any server. */
+    @Test
+    void aServerThatLagsServesWhatAnotherReportsAsEstablished() {
+        var late = new LateWatches(cluster.store);
+        try (var lagging = new TestServer(Clock.systemUTC(), late)) {
+            late.slowDown(Duration.ofMillis(50));
+            definitions.serve(Definitions.definition("crontabs"));
+            assertThat(
+                            lagging.post(objects("crontabs"), "{\"metadata\":{\"name\":\"a\"}}")
+                                    .path("kind")
+                                    .asString())
+                    .isEqualTo("CronTab");
+            assertThat(new Definitions(lagging).codeOf(objects("undefined"))).isEqualTo(404);
+
+            definitions.serve(Definitions.definition("more"));
+            assertThat(lagging.get("/apis/example.com/v1").findValuesAsString("name"))
+                    .contains("more");
         }
     }
 

@@ -14,6 +14,7 @@ import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.rule.RuleCompiler;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.service.concurrent.WaitingThreads;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,12 @@ public final class DefinitionFollower implements AutoCloseable {
 
     private static final Duration IDLE = Duration.ofMinutes(10);
 
+    /** How long a request for a custom resource waits until its CRD is served. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How long discovery waits for the newest CRDs before it responds without them. */
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(2);
+
     /** A definition; its schemas are large, and needed only until kinds are made of them. */
     private record Known(long revision, Definition definition) {
         Known withoutVersions() {
@@ -67,6 +74,7 @@ public final class DefinitionFollower implements AutoCloseable {
 
     private List<Kind> kinds = List.of();
     private volatile Set<String> terminating = Set.of();
+    private final ServedRevision servedRevision = new ServedRevision();
     private final ChangeFollower follower;
 
     private DefinitionFollower(
@@ -117,7 +125,9 @@ public final class DefinitionFollower implements AutoCloseable {
 
     /** Serves all definitions that are there, then follows their changes. */
     public void start() {
-        serve(read(firstState()));
+        Snapshot first = firstState();
+        serve(read(first));
+        servedRevision.advance(first.revision());
         follower.start();
     }
 
@@ -132,6 +142,59 @@ public final class DefinitionFollower implements AutoCloseable {
                 }
                 LOG.info("still reading the definitions: {}", e.getMessage());
             }
+        }
+    }
+
+    /**
+     * Returns when this server serves the stored revision of a CRD, at once if there is no such
+     * CRD. Another server of the same store may have reported it as Established already (ADR 44).
+     *
+     * @param name of the CRD, such as {@code crontabs.example.com}
+     * @throws ApiException Timeout if the server does not catch up within ten seconds
+     * @throws StoreException if the store is unavailable
+     */
+    public void awaitServed(String name) {
+        CachedObject stored = definitions.cache().consistent().get(definitions.key("", name));
+        if (stored != null && !awaitRevision(stored.revision(), REQUEST_TIMEOUT)) {
+            throw ApiException.timeout(
+                    "CustomResourceDefinition " + name + " is still being loaded", 1);
+        }
+    }
+
+    /**
+     * Waits up to two seconds until this server serves all stored CRDs. It never fails, because
+     * discovery must also work while the store is unavailable.
+     */
+    public void awaitAllServed() {
+        try {
+            WaitingThreads.builder()
+                    .name("crd-catch-up")
+                    .start(this::catchUp)
+                    .join(DISCOVERY_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void catchUp() {
+        try {
+            long newest =
+                    definitions.cache().consistent().all(definitions.prefix("")).stream()
+                            .mapToLong(CachedObject::revision)
+                            .max()
+                            .orElse(0);
+            awaitRevision(newest, DISCOVERY_TIMEOUT);
+        } catch (ApiException | StoreException e) {
+            LOG.debug("discovery may lack the newest CRDs: {}", e.getMessage());
+        }
+    }
+
+    private boolean awaitRevision(long revision, Duration timeout) {
+        try {
+            return servedRevision.await(revision, timeout);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
@@ -156,10 +219,12 @@ public final class DefinitionFollower implements AutoCloseable {
     private boolean reconcile(Snapshot state) {
         var all = new ArrayList<>(read(state));
         if (unsettled.isEmpty()) {
+            servedRevision.advance(state.revision());
             return true;
         }
         boolean settled = writeAll(all, each -> StatusPlan.named(each, all, clock.instant()));
         serve(all);
+        servedRevision.advance(state.revision());
         settled &=
                 writeAll(
                         all,
