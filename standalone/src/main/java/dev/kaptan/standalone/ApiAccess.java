@@ -1,5 +1,7 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.client.connect.ValidatingClient;
+
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -19,6 +21,6 @@ final class ApiAccess {
         config.setRequestRetryBackoffLimit(0);
         config.setConnectionTimeout(20_000); // with the handshake; a dead server refuses at once
         config.setRequestTimeout(20_000);
-        return new KubernetesClientBuilder().withConfig(config).build();
+        return ValidatingClient.of(new KubernetesClientBuilder().withConfig(config).build());
     }
 }

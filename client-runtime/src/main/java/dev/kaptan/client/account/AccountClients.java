@@ -1,6 +1,7 @@
 package dev.kaptan.client.account;
 
 import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.ValidatingClient;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
@@ -55,10 +56,11 @@ public final class AccountClients implements AutoCloseable {
                 new RequestConfigBuilder(connection.getConfiguration().getRequestConfig())
                         .withImpersonateUsername(userPrefix + account)
                         .build();
-        return connection
-                .adapt(NamespacedKubernetesClient.class)
-                .withRequestConfig(request)
-                .call(client -> client);
+        return ValidatingClient.of(
+                connection
+                        .adapt(NamespacedKubernetesClient.class)
+                        .withRequestConfig(request)
+                        .call(client -> client));
     }
 
     @Override

@@ -10,6 +10,9 @@ import java.io.InputStream;
 final class LineReader {
     private static final int CHUNK = 8192;
 
+    /** Ten times the largest request that the API server accepts. */
+    static final int MAX_LINE_BYTES = 32 << 20;
+
     private final InputStream in;
     private final byte[] chunk = new byte[CHUNK];
     private int position;
@@ -27,6 +30,9 @@ final class LineReader {
                 return null;
             }
             int end = newline();
+            if (line.size() + end - position > MAX_LINE_BYTES) {
+                throw new IOException("a watch event is larger than " + MAX_LINE_BYTES + " bytes");
+            }
             line.write(chunk, position, end - position);
             boolean complete = end < limit;
             position = complete ? end + 1 : end;

@@ -18,11 +18,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Opens the connection of one component; one is enough for a process. */
+/**
+ * Opens the connection of one component; one is enough for a process. Its clients validate names
+ * ({@link PathSegments}) and limit the size and duration of responses.
+ */
 public final class ApiConnection {
     private static final String REQUESTS = "REQUESTS";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+    private static final ResponseLimits LIMITS = ResponseLimits.forHeap(REQUEST_TIMEOUT);
 
     /** Readers of objects are made at their first use, which takes longer than most requests. */
     private static final KubernetesSerialization SHARED = new TolerantSerialization();
@@ -57,12 +61,14 @@ public final class ApiConnection {
         config.setClientKeyAlgo(keyAlgorithm(config));
         config.setTlsVersions(new TlsVersion[] {TlsVersion.TLS_1_3, TlsVersion.TLS_1_2});
         keepFromLookingForTokens(config);
-        return new KubernetesClientBuilder()
-                .withConfig(config)
-                .withHttpClientBuilderConsumer(
-                        http -> http.addOrReplaceInterceptor(REQUESTS, requests))
-                .withKubernetesSerialization(SHARED)
-                .build();
+        return ValidatingClient.of(
+                new KubernetesClientBuilder()
+                        .withConfig(config)
+                        .withHttpClientBuilderConsumer(http ->
+                                http.addOrReplaceInterceptor(ResponseLimits.NAME, LIMITS)
+                                        .addOrReplaceInterceptor(REQUESTS, requests))
+                        .withKubernetesSerialization(SHARED)
+                        .build());
     }
 
     /**
@@ -81,15 +87,17 @@ public final class ApiConnection {
                         .withUsername(null)
                         .withPassword(null)
                         .build();
-        return new KubernetesClientBuilder()
-                .withConfig(config)
-                .withKubernetesSerialization(client.getKubernetesSerialization())
-                .withHttpClientBuilderConsumer(http ->
-                        http.addOrReplaceInterceptor(ImpersonatorInterceptor.NAME, users)
-                                .addOrReplaceInterceptor(
-                                        TokenRefreshInterceptor.NAME, new Interceptor() {})
-                                .addOrReplaceInterceptor(REQUESTS, requestsOf(client)))
-                .build();
+        return ValidatingClient.of(
+                new KubernetesClientBuilder()
+                        .withConfig(config)
+                        .withKubernetesSerialization(client.getKubernetesSerialization())
+                        .withHttpClientBuilderConsumer(http ->
+                                http.addOrReplaceInterceptor(ImpersonatorInterceptor.NAME, users)
+                                        .addOrReplaceInterceptor(
+                                                TokenRefreshInterceptor.NAME, new Interceptor() {})
+                                        .addOrReplaceInterceptor(ResponseLimits.NAME, LIMITS)
+                                        .addOrReplaceInterceptor(REQUESTS, requestsOf(client)))
+                        .build());
     }
 
     private static Interceptor requestsOf(KubernetesClient client) {

@@ -1,6 +1,7 @@
 package dev.kaptan.client.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import org.junit.jupiter.api.Test;
 
@@ -46,5 +47,12 @@ class LineReaderTest {
         var reader = new LineReader(new ByteArrayInputStream(bytes));
         assertThat(reader.next()).asString(StandardCharsets.UTF_8).isEqualTo("whole");
         assertThat(reader.next()).isNull();
+    }
+
+    @Test
+    void refusesALineThatIsTooLong() {
+        var reader =
+                new LineReader(new ByteArrayInputStream(new byte[LineReader.MAX_LINE_BYTES + 1]));
+        assertThatIOException().isThrownBy(reader::next).withMessageContaining("larger than");
     }
 }

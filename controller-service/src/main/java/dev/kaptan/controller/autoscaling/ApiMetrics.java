@@ -1,5 +1,7 @@
 package dev.kaptan.controller.autoscaling;
 
+import dev.kaptan.client.connect.InvalidNameException;
+import dev.kaptan.client.connect.PathSegments;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.GoDuration;
 import dev.kaptan.client.meta.Times;
@@ -97,7 +99,7 @@ final class ApiMetrics implements MetricSource {
             throws MetricFailure {
         var path =
                 "/namespaces/%s/pods/*/%s?labelSelector=%s&metricLabelSelector=%s"
-                        .formatted(namespace, metric, encoded(selector), encoded(which));
+                        .formatted(namespace, segment(metric), encoded(selector), encoded(which));
         var samples = new HashMap<String, Sample>();
         for (var value : custom(path)) {
             var pod = Objects.requireNonNull(value.describedObject(), "describedObject").name();
@@ -125,8 +127,8 @@ final class ApiMetrics implements MetricSource {
             throws MetricFailure {
         var path =
                 object.getKind().equals("Namespace")
-                        ? "/namespaces/" + object.getName() + "/metrics/" + metric
-                        : objectPath(namespace, object) + "/" + metric;
+                        ? "/namespaces/" + segment(object.getName()) + "/metrics/" + segment(metric)
+                        : objectPath(namespace, object) + "/" + segment(metric);
         return Amounts.milli(
                 custom(path + "?metricLabelSelector=" + encoded(which)).getFirst().value());
     }
@@ -146,7 +148,7 @@ final class ApiMetrics implements MetricSource {
                     + resource.plural()
                     + group
                     + "/"
-                    + object.getName();
+                    + segment(object.getName());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new MetricFailure("the controller stops", stopping);
@@ -177,7 +179,7 @@ final class ApiMetrics implements MetricSource {
             throws MetricFailure {
         var path =
                 "%s/namespaces/%s/%s?labelSelector=%s"
-                        .formatted(EXTERNAL, namespace, metric, encoded(which));
+                        .formatted(EXTERNAL, namespace, segment(metric), encoded(which));
         return values(path, "external").stream()
                 .map(value -> Amounts.milli(value.value()))
                 .toList();
@@ -202,6 +204,14 @@ final class ApiMetrics implements MetricSource {
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new MetricFailure("the controller stops", stopping);
+        }
+    }
+
+    private static String segment(String name) throws MetricFailure {
+        try {
+            return PathSegments.encode(name);
+        } catch (InvalidNameException invalid) {
+            throw new MetricFailure(FailureMessage.of(invalid), invalid);
         }
     }
 

@@ -36,6 +36,6 @@ final class ScaleClient {
                     "no matches for kind \"%s\" in group \"%s\""
                             .formatted(target.getKind(), target.getApiVersion()));
         }
-        return resource.path(namespace) + "/" + target.getName() + "/scale";
+        return resource.path(namespace, target.getName()) + "/scale";
     }
 }

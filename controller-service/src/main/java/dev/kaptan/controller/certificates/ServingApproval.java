@@ -1,6 +1,7 @@
 package dev.kaptan.controller.certificates;
 
 import dev.kaptan.api.model.builtin.service.IpAddress;
+import dev.kaptan.client.connect.Pager;
 import dev.kaptan.service.certificate.CertificateRequest;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -69,14 +70,14 @@ record ServingApproval(KubernetesClient client) {
     /** Names and addresses of others. Asked when a node joins or renews, which is rare. */
     private Stream<String> taken(String node) {
         var nodes =
-                client.nodes().list().getItems().stream()
+                Pager.list(options -> client.nodes().list(options)).stream()
                         .filter(each -> !each.getMetadata().getName().equals(node))
                         .filter(each -> each.getStatus() != null)
                         .flatMap(each -> each.getStatus().getAddresses().stream())
                         .map(address -> address.getAddress())
                         .filter(Objects::nonNull);
         var services =
-                client.services().inAnyNamespace().list().getItems().stream()
+                Pager.list(options -> client.services().inAnyNamespace().list(options)).stream()
                         .flatMap(ServingApproval::places);
         return Stream.of(nodes, services, apiServer()).flatMap(each -> each);
     }

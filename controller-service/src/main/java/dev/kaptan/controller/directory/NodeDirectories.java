@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
@@ -64,7 +66,13 @@ public final class NodeDirectories {
 
     /** Whether the snapshot is whole. It is begun if there is none: ask again. */
     public boolean take(Handle snapshot, String volume) throws InterruptedException {
-        return isReady(send("PUT", SNAPSHOTS, snapshot, "?volume=" + volume), snapshot);
+        return isReady(
+                send(
+                        "PUT",
+                        SNAPSHOTS,
+                        snapshot,
+                        "?volume=" + URLEncoder.encode(volume, StandardCharsets.UTF_8)),
+                snapshot);
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.kaptan.controller.disruption;
 
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.connect.InvalidNameException;
+import dev.kaptan.client.connect.PathSegments;
 import dev.kaptan.client.meta.Owners;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -68,6 +70,14 @@ final class ApiScales implements Scales {
     }
 
     private @Nullable Scale ask(String namespace, OwnerReference controller) {
+        try {
+            return request(namespace, controller);
+        } catch (InvalidNameException invalid) {
+            return null; // no controller has that name or API version
+        }
+    }
+
+    private @Nullable Scale request(String namespace, OwnerReference controller) {
         var version = controller.getApiVersion();
         var resources = client.getApiResources(version);
         if (resources == null) {
@@ -97,7 +107,7 @@ final class ApiScales implements Scales {
                                         version,
                                         namespace,
                                         plural,
-                                        controller.getName()));
+                                        PathSegments.encode(controller.getName())));
         if (text == null) {
             return null;
         }

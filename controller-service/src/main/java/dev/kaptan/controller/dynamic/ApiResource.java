@@ -1,5 +1,7 @@
 package dev.kaptan.controller.dynamic;
 
+import dev.kaptan.client.connect.PathSegments;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Objects;
@@ -30,9 +32,18 @@ public record ApiResource(
     public String path(@Nullable String namespace) {
         return (group().isEmpty() ? "/api/" : "/apis/")
                 + apiVersion
-                + (namespace == null ? "" : "/namespaces/" + namespace)
+                + (namespace == null ? "" : "/namespaces/" + PathSegments.encode(namespace))
                 + "/"
                 + plural;
+    }
+
+    /**
+     * The path of one object.
+     *
+     * @throws dev.kaptan.client.connect.InvalidNameException if the name is no path segment
+     */
+    public String path(@Nullable String namespace, String name) {
+        return path(namespace) + "/" + PathSegments.encode(name);
     }
 
     /** Whether it can be kept in a graph and cleaned up. */

@@ -2,7 +2,10 @@ package dev.kaptan.controller.dynamic;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.patch.MergePatch;
+import dev.kaptan.client.connect.Pager;
+import dev.kaptan.client.connect.PathSegments;
 
+import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadataList;
 import io.fabric8.kubernetes.api.model.Status;
@@ -16,13 +19,16 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import java.net.HttpURLConnection;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Objects of any kind by path. What the server refuses becomes a {@link KubernetesClientException}.
+ * Objects of any kind by path; a name from an object goes into it through {@link
+ * PathSegments#encode}. What the server refuses becomes a {@link KubernetesClientException}.
  */
 public final class DynamicClient {
     private static final String ONE =
@@ -49,7 +55,17 @@ public final class DynamicClient {
 
     /** The metadata of all objects of a list. */
     public List<PartialObjectMetadata> list(String path) throws InterruptedException {
-        return read(send(request(path, LIST)), PartialObjectMetadataList.class).getItems();
+        return Pager.list(
+                options -> read(path + query(options), LIST, PartialObjectMetadataList.class));
+    }
+
+    private static String query(ListOptions options) {
+        var token = options.getContinue();
+        return "?limit="
+                + options.getLimit()
+                + (token == null
+                        ? ""
+                        : "&continue=" + URLEncoder.encode(token, StandardCharsets.UTF_8));
     }
 
     /** Any document, such as one of discovery. */
@@ -162,10 +178,9 @@ public final class DynamicClient {
     }
 
     private HttpResponse<String> send(HttpRequest request) throws InterruptedException {
+        var pending = client.getHttpClient().sendAsync(request, String.class);
         try {
-            return client.getHttpClient()
-                    .sendAsync(request, String.class)
-                    .get(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS);
+            return pending.get(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
             throw new KubernetesClientException(request.uri() + ": " + failed.getCause(), failed);
         } catch (TimeoutException late) {

@@ -1,8 +1,12 @@
 package dev.kaptan.controller.garbage;
 
+import dev.kaptan.client.connect.InvalidNameException;
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.event.EventType;
 import dev.kaptan.client.work.Outcome;
 import dev.kaptan.client.work.WorkQueue;
 
+import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
@@ -17,12 +21,18 @@ import java.util.function.Supplier;
 final class GarbageCollector {
     private final OwnerGraph graph;
     private final LiveObjects live;
+    private final EventRecorder events;
     private final Supplier<WorkQueue<String>> queue;
 
-    GarbageCollector(OwnerGraph graph, LiveObjects live, Supplier<WorkQueue<String>> queue) {
+    GarbageCollector(
+            OwnerGraph graph,
+            LiveObjects live,
+            Supplier<WorkQueue<String>> queue,
+            EventRecorder events) {
         this.graph = graph;
         this.live = live;
         this.queue = queue;
+        this.events = events;
     }
 
     Outcome examine(String uid) throws InterruptedException {
@@ -63,17 +73,42 @@ final class GarbageCollector {
         if (mirrored != null) {
             return mirrored;
         }
-        var metadata = live.get(id);
-        return metadata == null ? null : Item.of(id, metadata);
+        try {
+            var metadata = live.get(id);
+            return metadata == null ? null : Item.of(id, metadata);
+        } catch (InvalidNameException invalid) {
+            return null; // each dependent is then decided by its own reference
+        }
     }
 
     private Map<String, OwnerState> ownersOf(Item item) throws InterruptedException {
         var states = new HashMap<String, OwnerState>();
         for (var owner : item.owners()) {
             var id = OwnerGraph.idOf(owner, item.id().namespace());
-            states.put(owner.getUid(), stateOf(id));
+            try {
+                states.put(owner.getUid(), stateOf(id));
+            } catch (InvalidNameException invalid) {
+                // As upstream, an owner that cannot be looked up is never taken for absent.
+                states.put(owner.getUid(), OwnerState.SOLID);
+                warn(
+                        item.id(),
+                        "ownerRef of kind %s is ignored: %s"
+                                .formatted(id.kind(), invalid.getMessage()));
+            }
         }
         return states;
+    }
+
+    private void warn(ObjectId id, String message) {
+        var regarding =
+                new ObjectReferenceBuilder()
+                        .withApiVersion(id.apiVersion())
+                        .withKind(id.kind())
+                        .withNamespace(id.namespace())
+                        .withName(id.name())
+                        .withUid(id.uid())
+                        .build();
+        events.record(regarding, EventType.WARNING, "OwnerRefInvalidName", message);
     }
 
     /** Only an owner that the mirrors do not show in the right place costs a request. */

@@ -29,7 +29,8 @@ public final class GarbageController implements ControlLoop {
         var graph = new OwnerGraph();
         var resources = new ResourceMap();
         var collector =
-                new GarbageCollector(graph, new LiveObjects(dynamic, resources), this::queue);
+                new GarbageCollector(
+                        graph, new LiveObjects(dynamic, resources), this::queue, context.events());
         discovery = new Discovery(dynamic);
         monitors = new Monitors(context.informers(), graph, resources, this::queue);
         objects =

@@ -8,8 +8,6 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 
 import org.jspecify.annotations.Nullable;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -46,6 +44,7 @@ final class LiveObjects {
      * The object with exactly that uid, or null.
      *
      * @throws UnknownKind if the kind is not served
+     * @throws dev.kaptan.client.connect.InvalidNameException if the name is no path segment
      */
     @Nullable ObjectMeta get(ObjectId id) throws InterruptedException {
         var resource = resource(id);
@@ -86,11 +85,8 @@ final class LiveObjects {
         return path(resource(id), id);
     }
 
-    /** Nobody checks the names in owner references. */
     private static String path(ApiResource resource, ObjectId id) {
-        return resource.path(resource.namespaced() ? id.namespace() : null)
-                + "/"
-                + URLEncoder.encode(id.name(), StandardCharsets.UTF_8).replace("+", "%20");
+        return resource.path(resource.namespaced() ? id.namespace() : null, id.name());
     }
 
     /** Deletes it if it is still what was looked at. */

@@ -81,7 +81,7 @@ final class ContentRemover {
             return;
         }
         for (var object : objects) {
-            client.delete(path + "/" + object.getMetadata().getName(), BACKGROUND);
+            client.delete(resource.path(namespace, object.getMetadata().getName()), BACKGROUND);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.kaptan.controller.persistentvolume;
 
 import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.connect.PathSegments;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.Owners;
 import dev.kaptan.client.volume.StorageAnnotations;
@@ -106,7 +107,7 @@ final class ClaimSources {
     private Content snapshot(PersistentVolumeClaim claim, String name) throws InterruptedException {
         var namespace = claim.getMetadata().getNamespace();
         var snapshot =
-                new Snapshot(read("namespaces/" + namespace + "/volumesnapshots/" + name, name));
+                new Snapshot(read("namespaces/" + namespace + "/volumesnapshots/", name, name));
         if (Owners.terminating(snapshot.object())) {
             throw new IllegalStateException("snapshot " + name + " is currently being deleted");
         }
@@ -115,7 +116,7 @@ final class ClaimSources {
         }
         var content =
                 new dev.kaptan.controller.snapshot.Content(
-                        read("volumesnapshotcontents/" + snapshot.boundContent(), name));
+                        read("volumesnapshotcontents/", snapshot.boundContent(), name));
         if (!content.isBoundTo(snapshot) || !content.isDirectory()) {
             throw new IllegalStateException("snapshot " + name + " not bound");
         }
@@ -133,11 +134,13 @@ final class ClaimSources {
         return new Content(Handle.parse(content.handle()), true);
     }
 
-    private GenericKubernetesResource read(String path, String snapshot)
+    private GenericKubernetesResource read(String collection, String name, String snapshot)
             throws InterruptedException {
         try {
             return client.read(
-                    SNAPSHOTS + path, "application/json", GenericKubernetesResource.class);
+                    SNAPSHOTS + collection + PathSegments.encode(name),
+                    "application/json",
+                    GenericKubernetesResource.class);
         } catch (KubernetesClientException refused) {
             throw new IllegalStateException(
                     "error getting snapshot %s from api server: %s"

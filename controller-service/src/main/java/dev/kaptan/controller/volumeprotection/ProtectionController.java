@@ -3,6 +3,7 @@ package dev.kaptan.controller.volumeprotection;
 import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.connect.Pager;
 import dev.kaptan.client.meta.Owners;
 import dev.kaptan.client.volume.PodClaims;
 import dev.kaptan.client.work.Controller;
@@ -111,7 +112,7 @@ public final class ProtectionController implements ControlLoop {
     }
 
     private List<Pod> pods(String namespace) {
-        return claimsClient.pods().inNamespace(namespace).list().getItems();
+        return Pager.list(options -> claimsClient.pods().inNamespace(namespace).list(options));
     }
 
     private static String claimPath(PersistentVolumeClaim claim) {

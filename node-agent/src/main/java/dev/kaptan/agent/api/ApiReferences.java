@@ -1,6 +1,7 @@
 package dev.kaptan.agent.api;
 
 import dev.kaptan.agent.reference.References;
+import dev.kaptan.client.connect.PathSegments;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -18,11 +19,23 @@ public final class ApiReferences implements References {
 
     @Override
     public @Nullable ConfigMap configMap(String namespace, String name) {
-        return client.configMaps().inNamespace(namespace).withName(name).get();
+        return canExist(namespace, name)
+                ? client.configMaps().inNamespace(namespace).withName(name).get()
+                : null;
     }
 
     @Override
     public @Nullable Secret secret(String namespace, String name) {
-        return client.secrets().inNamespace(namespace).withName(name).get();
+        return canExist(namespace, name)
+                ? client.secrets().inNamespace(namespace).withName(name).get()
+                : null;
+    }
+
+    /** An invalid name is a missing object, so that an optional reference does not stop its Pod. */
+    private static boolean canExist(@Nullable String namespace, @Nullable String name) {
+        return namespace != null
+                && name != null
+                && PathSegments.isLiteral(namespace)
+                && PathSegments.isLiteral(name);
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.pki;
 
+import dev.kaptan.client.connect.ValidatingClient;
+
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import org.jspecify.annotations.Nullable;
@@ -69,7 +71,7 @@ public final class PkiCommand implements Callable<Integer> {
         if (keys == null) {
             throw new IllegalArgumentException("--secrets needs --keys, too");
         }
-        try (var client = new KubernetesClientBuilder().build()) {
+        try (var client = ValidatingClient.of(new KubernetesClientBuilder().build())) {
             var stored = new KeySecrets(client, secrets);
             stored.restore(out);
             make(subjects);

@@ -1,0 +1,30 @@
+package dev.kaptan.client.connect;
+
+import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import java.net.HttpURLConnection;
+
+/** A name cannot be part of a URL path. No request was sent, and a retry would fail alike. */
+public final class InvalidNameException extends KubernetesClientException {
+
+    private static final long serialVersionUID = 1L;
+    private static final int SHOWN_CHARACTERS = 253;
+
+    /** The message is client-go's. */
+    InvalidNameException(String name, String reason) {
+        super(
+                new StatusBuilder()
+                        .withStatus("Failure")
+                        .withCode(HttpURLConnection.HTTP_BAD_REQUEST)
+                        .withReason("BadRequest")
+                        .withMessage(
+                                "invalid resource name \"%s\": [%s]"
+                                        .formatted(
+                                                name.substring(
+                                                        0,
+                                                        Math.min(name.length(), SHOWN_CHARACTERS)),
+                                                reason))
+                        .build());
+    }
+}

@@ -1,0 +1,80 @@
+package dev.kaptan.client.connect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URLEncoder;
+
+/**
+ * Names as segments of a URL path. The API server does not validate most references in objects, and
+ * a name such as {@code web/log} would make a client call a subresource with its own permissions.
+ * The rules are those of client-go's {@code IsValidPathSegmentName}, plus a length limit.
+ */
+public final class PathSegments {
+
+    /** Even with every character escaped, a name must fit the server's limit for headers. */
+    private static final int MAX_LENGTH = 1024;
+
+    /** What RFC 3986 section 3.3 allows in a segment besides letters and digits, but no ";". */
+    private static final String LITERAL = "-._~!$&'()*+,=:@";
+
+    private PathSegments() {}
+
+    /**
+     * A name as one escaped segment, for a path that the caller assembles.
+     *
+     * @throws InvalidNameException if it is empty, ".", "..", too long, or contains "/" or "%"
+     */
+    public static String encode(String name) {
+        String reason = violation(name);
+        if (reason != null) {
+            throw new InvalidNameException(name, reason);
+        }
+        return firstToEscape(name) < 0 ? name : URLEncoder.encode(name, UTF_8).replace("+", "%20");
+    }
+
+    /** Whether the typed client accepts a name. Every DNS subdomain is such a name. */
+    public static boolean isLiteral(String name) {
+        return violation(name) == null && firstToEscape(name) < 0;
+    }
+
+    /** fabric8 escapes nothing, so "?" or "#" in a name would end the path. */
+    static void requireLiteral(String name) {
+        String reason = violation(name);
+        if (reason != null) {
+            throw new InvalidNameException(name, reason);
+        }
+        int at = firstToEscape(name);
+        if (at >= 0) {
+            throw new InvalidNameException(name, "may not contain '" + name.charAt(at) + "'");
+        }
+    }
+
+    private static @Nullable String violation(String name) {
+        if (name.isEmpty()) {
+            return "may not be empty";
+        }
+        if (name.equals(".") || name.equals("..")) {
+            return "may not be '" + name + "'";
+        }
+        if (name.length() > MAX_LENGTH) {
+            return "may not be longer than " + MAX_LENGTH + " characters";
+        }
+        if (name.indexOf('/') >= 0) {
+            return "may not contain '/'";
+        }
+        return name.indexOf('%') >= 0 ? "may not contain '%'" : null;
+    }
+
+    /** The JDK's HTTP client escapes letters outside ASCII itself. */
+    private static int firstToEscape(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if (!Character.isLetterOrDigit(c) && LITERAL.indexOf(c) < 0) {
+                return i;
+            }
+        }
+        return -1;
+    }
+}
