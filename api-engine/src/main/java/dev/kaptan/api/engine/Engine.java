@@ -232,7 +232,7 @@ final class Engine implements ApiServer {
         services.repair();
         definitions.start();
         aggregation.start();
-        restorer = bootstrap.restore(services::repair);
+        restorer = bootstrap.restore(config.extensions().authentication(), services::repair);
         serving = true;
     }
 

@@ -8,6 +8,7 @@ import dev.kaptan.api.model.status.ApiException;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /** CustomResourceDefinitions of a test, and waiting for what becomes of them. */
@@ -89,7 +90,7 @@ final class Definitions {
             if (System.nanoTime() > end) {
                 throw new AssertionError(path + " still answers " + codeOf(path));
             }
-            Thread.onSpinWait();
+            LockSupport.parkNanos(1_000_000);
         }
     }
 

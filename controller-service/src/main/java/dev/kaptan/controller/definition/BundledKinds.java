@@ -1,5 +1,10 @@
 package dev.kaptan.controller.definition;
 
+import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.Resource;
+import dev.kaptan.client.work.WorkQueue;
+import dev.kaptan.controller.loop.BuiltInObjects;
+
 import io.fabric8.kubernetes.api.model.APIResource;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -71,6 +76,19 @@ public final class BundledKinds {
             }
         }
         return missing.isEmpty();
+    }
+
+    /**
+     * Queues a key some seconds after each deletion of one of the CRDs, to call {@link #ensure}.
+     */
+    public <K> void afterDeletion(Informers informers, WorkQueue<K> queue, K key) {
+        var names = kinds.stream().map(kind -> kind + "." + group).toList();
+        BuiltInObjects.afterDeletion(
+                informers.of(
+                        Resource.metadata("apiextensions.k8s.io/v1", "customresourcedefinitions")),
+                names::contains,
+                queue,
+                key);
     }
 
     private Set<String> served() {

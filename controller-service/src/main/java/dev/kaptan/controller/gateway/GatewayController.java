@@ -12,6 +12,7 @@ import dev.kaptan.client.meta.Times;
 import dev.kaptan.client.work.Controller;
 import dev.kaptan.client.work.Outcome;
 import dev.kaptan.controller.definition.BundledKinds;
+import dev.kaptan.controller.loop.BuiltInObjects;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -49,7 +50,9 @@ public final class GatewayController implements ControlLoop {
 
     /** All changes are one piece of work: a route concerns several Gateways, and the reverse. */
     private enum Work {
-        ALL
+        ALL,
+        /** Recreates the CRDs and the class after a deletion. */
+        RESTORE
     }
 
     /** What is followed once the kinds exist. */
@@ -74,7 +77,11 @@ public final class GatewayController implements ControlLoop {
         this.definitions = Definitions.of(context.client());
         this.services = context.informers().of(Service.class);
         this.certificates = new Certificates(context.informers(), this::wake);
-        this.controller = context.controllers().controller("gateway", 1, work -> reconcile());
+        this.controller =
+                context.controllers()
+                        .controller(
+                                "gateway", 1, work -> work == Work.ALL ? reconcile() : restore());
+        definitions.afterDeletion(context.informers(), controller.queue(), Work.RESTORE);
     }
 
     @Override
@@ -92,6 +99,17 @@ public final class GatewayController implements ControlLoop {
         controller.queue().add(Work.ALL);
     }
 
+    private Outcome restore() {
+        if (!definitions.ensure()) {
+            return Outcome.retry();
+        }
+        var known = watched;
+        if (known != null && known.synced()) {
+            ensureClass(known);
+        }
+        return Outcome.done();
+    }
+
     private Outcome reconcile() {
         var known = watched;
         if (known == null) {
@@ -107,11 +125,15 @@ public final class GatewayController implements ControlLoop {
                                     .of(Gateway.class)
                                     .handle(Handler.onAny(any -> wake())));
             watched = known;
+            BuiltInObjects.afterDeletion(
+                    known.classes(), CLASS::equals, controller.queue(), Work.RESTORE);
         }
         if (!known.synced()) {
             return Outcome.again(FIRST_LISTS);
         }
-        ensureClass(known);
+        if (!classMade) {
+            ensureClass(known);
+        }
         boolean written = true;
         var now = Times.seconds(context.clock().instant());
         for (var each : known.classes().store().list()) {
@@ -143,9 +165,9 @@ public final class GatewayController implements ControlLoop {
         return written ? Outcome.done() : Outcome.retry();
     }
 
-    /** A user who changes or removes it has the last word, until the controllers start again. */
+    /** An existing class is never changed. */
     private void ensureClass(Watched known) {
-        if (!classMade && known.classes().store().get(null, CLASS) == null) {
+        if (known.classes().store().get(null, CLASS) == null) {
             var made =
                     context.client()
                             .resource(

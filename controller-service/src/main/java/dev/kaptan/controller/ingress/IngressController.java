@@ -5,6 +5,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.work.Controller;
 import dev.kaptan.client.work.Outcome;
+import dev.kaptan.controller.loop.BuiltInObjects;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -21,6 +22,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngressB
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Makes the IngressClass {@code kaptan}, and with the first Ingress the Service whose address all
@@ -29,6 +31,7 @@ import java.util.List;
 public final class IngressController implements ControlLoop {
 
     private static final String CLASS = "kaptan";
+    private static final String DEFAULT_CLASS = "ingressclass.kubernetes.io/is-default-class";
 
     /** The agents serve the classes that name it. */
     private static final String CONTROLLER = "kaptan.dev/ingress";
@@ -55,6 +58,7 @@ public final class IngressController implements ControlLoop {
                     controller.queue().add(SERVICE);
                 }));
         classes.handle(Handler.onAny(any -> addAll()));
+        BuiltInObjects.afterDeletion(classes, CLASS::equals, controller.queue(), CLASS_KEY);
         services.handle(
                 Handler.onAny(service -> {
                     if (ObjectKey.of(service).equals(SERVICE)) {
@@ -105,9 +109,10 @@ public final class IngressController implements ControlLoop {
                                     new IngressClassBuilder()
                                             .withNewMetadata()
                                             .withName(CLASS)
-                                            .addToAnnotations(
-                                                    "ingressclass.kubernetes.io/is-default-class",
-                                                    "true")
+                                            .withAnnotations(
+                                                    hasDefaultClass()
+                                                            ? Map.of()
+                                                            : Map.of(DEFAULT_CLASS, "true"))
                                             .endMetadata()
                                             .withNewSpec()
                                             .withController(CONTROLLER)
@@ -115,6 +120,13 @@ public final class IngressController implements ControlLoop {
                                             .build())
                             .create();
         }
+    }
+
+    private boolean hasDefaultClass() {
+        return classes.store().list().stream()
+                .map(each -> each.getMetadata().getAnnotations())
+                .anyMatch(annotations ->
+                        annotations != null && "true".equals(annotations.get(DEFAULT_CLASS)));
     }
 
     private void ensureService() {

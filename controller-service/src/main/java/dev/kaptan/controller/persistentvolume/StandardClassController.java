@@ -4,17 +4,18 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.client.work.Controller;
 import dev.kaptan.client.work.Outcome;
+import dev.kaptan.controller.loop.BuiltInObjects;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 
 /**
- * Makes the StorageClass {@code standard} when controllers start and none of that name is there. It
- * is the default one unless the cluster has another. Later changes are the user's.
+ * Creates the StorageClass {@code standard} whenever none of that name exists. It is the default
+ * one unless the cluster has another. An existing class is never changed.
  */
 public final class StandardClassController implements ControlLoop {
-    private static final String ONCE = "standard";
+    private static final String NAME = "standard";
 
     private final ControllerContext context;
     private final Store<StorageClass> classes;
@@ -25,12 +26,14 @@ public final class StandardClassController implements ControlLoop {
         this.context = context;
         classes = context.informers().of(StorageClass.class).store();
         controller = context.controllers().controller("standard_class", 1, this::make);
+        BuiltInObjects.afterDeletion(
+                context.informers().of(StorageClass.class), NAME::equals, controller.queue(), NAME);
     }
 
     @Override
     public void start() {
         controller.start();
-        controller.queue().add(ONCE);
+        controller.queue().add(NAME);
     }
 
     @Override

@@ -1,15 +1,19 @@
 package dev.kaptan.controller.snapshot;
 
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.connect.PathSegments;
 import dev.kaptan.client.meta.Owners;
+import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.client.work.Controller;
 import dev.kaptan.client.work.Outcome;
 import dev.kaptan.controller.definition.BundledKinds;
 import dev.kaptan.controller.directory.NodeDirectories;
 import dev.kaptan.controller.dynamic.DynamicClient;
+import dev.kaptan.controller.loop.BuiltInObjects;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 
@@ -30,7 +34,7 @@ public final class SnapshotController implements ControlLoop {
     private static final Duration FIRST_LISTS = Duration.ofMillis(100);
 
     private sealed interface Key {
-        /** The kinds, before there is anything else. */
+        /** The CRDs and the class: before anything else, and again after a deletion. */
         record Kinds() implements Key {}
 
         record OfSnapshot(ObjectKey key) implements Key {}
@@ -62,6 +66,7 @@ public final class SnapshotController implements ControlLoop {
                         context.clock());
         planner = context.controllers().controller("volume_snapshot", 1, this::reconcile);
         nodes = context.controllers().controller("snapshot_node", AT_NODES, this::askNode);
+        definitions.afterDeletion(context.informers(), planner.queue(), new Key.Kinds());
     }
 
     @Override
@@ -89,17 +94,33 @@ public final class SnapshotController implements ControlLoop {
         if (!definitions.ensure()) {
             return Outcome.retry(); // ever more rarely: somebody may have closed a definition
         }
-        ensureClass();
-        objects =
-                new SnapshotObjects(
-                        context.informers(),
-                        key -> planner.queue().add(new Key.OfSnapshot(key)),
-                        key -> planner.queue().add(new Key.OfContent(key)));
+        var classes = context.informers().of(SnapshotKinds.resource(SnapshotKinds.CLASSES));
+        if (objects == null) {
+            BuiltInObjects.afterDeletion(classes, CLASS::equals, planner.queue(), new Key.Kinds());
+            objects =
+                    new SnapshotObjects(
+                            context.informers(),
+                            key -> planner.queue().add(new Key.OfSnapshot(key)),
+                            key -> planner.queue().add(new Key.OfContent(key)));
+        }
+        if (!classes.synced()) {
+            return Outcome.again(FIRST_LISTS);
+        }
+        ensureClass(classes.store().list().stream().noneMatch(SnapshotController::isDefault));
         return Outcome.done();
     }
 
-    /** A user who changes or removes it has the last word, until the controllers start again. */
-    private void ensureClass() throws InterruptedException {
+    /** Each driver has a default class of its own. */
+    private static boolean isDefault(GenericKubernetesResource snapshotClass) {
+        return NodeDirectories.DRIVER.equals(snapshotClass.get("driver"))
+                && "true"
+                        .equals(
+                                StorageClasses.annotation(
+                                        snapshotClass, SnapshotKinds.DEFAULT_CLASS));
+    }
+
+    /** An existing class is never changed. */
+    private void ensureClass(boolean asDefault) throws InterruptedException {
         var classes = SnapshotKinds.API + "/" + SnapshotKinds.CLASSES;
         if (client.get(classes + "/" + CLASS) != null) {
             return;
@@ -115,7 +136,7 @@ public final class SnapshotController implements ControlLoop {
                                 "name",
                                 CLASS,
                                 "annotations",
-                                Map.of(SnapshotKinds.DEFAULT_CLASS, "true")),
+                                asDefault ? Map.of(SnapshotKinds.DEFAULT_CLASS, "true") : Map.of()),
                         "driver",
                         NodeDirectories.DRIVER,
                         "deletionPolicy",
@@ -145,7 +166,7 @@ public final class SnapshotController implements ControlLoop {
                 && snapshot.preparedContent() == null
                 && snapshot.isGuarded()
                 && Owners.terminating(snapshot.object())
-                && client.get(contents + snapshot.contentName()) != null;
+                && client.get(contents + PathSegments.encode(snapshot.contentName())) != null;
     }
 
     private Outcome content(ObjectKey key) throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.bootstrap;
 
 import dev.kaptan.api.engine.aggregation.LocalApis;
 import dev.kaptan.api.engine.auth.User;
+import dev.kaptan.api.engine.bootstrap.DeletedDefaults.Default;
 import dev.kaptan.api.engine.object.Meta;
 import dev.kaptan.api.engine.resource.Resource;
 import dev.kaptan.api.engine.resource.Resources;
@@ -99,21 +100,59 @@ public final class Bootstrap {
      * #run}, which {@code kubectl delete all --all} takes away and Pods need to reach the API, with
      * the servers that live as its endpoints, and what requests share the server by.
      *
+     * <p>Unlike upstream, it also recreates deleted default roles and bindings, and everything else
+     * that {@link #run} creates (ADR 44).
+     *
+     * @param extensions as for {@link #run}
      * @param others what else is to be looked at every few seconds
      */
-    public Restorer restore(Runnable others) {
+    public Restorer restore(Map<String, String> extensions, Runnable others) {
         var levels = flows.priorityLevels();
         var schemas = flows.flowSchemas();
         return new Restorer(
-                () -> {
-                    kubernetes(service()).forEach(Runnable::run);
-                    levels.forEach(level -> ensure(FLOWS, "v1", LEVELS, level));
-                    schemas.forEach(schema -> ensure(FLOWS, "v1", SCHEMAS, schema));
-                    missingLevels.due().forEach(Runnable::run);
-                    serviceRange();
-                    others.run();
-                },
+                List.of(
+                        new DeletedDefaults(() -> defaults(extensions), pipeline),
+                        () -> {
+                            kubernetes(service()).forEach(Runnable::run);
+                            levels.forEach(level -> ensure(FLOWS, "v1", LEVELS, level));
+                            schemas.forEach(schema -> ensure(FLOWS, "v1", SCHEMAS, schema));
+                            missingLevels.due().forEach(Runnable::run);
+                            serviceRange();
+                            others.run();
+                        }),
                 servers::leave);
+    }
+
+    /** Namespaces come first, because other objects are in them. */
+    private Stream<Default> defaults(Map<String, String> extensions) {
+        var rbac = RbacDefaults.read();
+        List<ObjectNode> configMaps =
+                extensions.isEmpty()
+                        ? List.of()
+                        : List.of(ExtensionAuthentication.configMap(extensions));
+        return Stream.of(
+                        defaults(
+                                "",
+                                "namespaces",
+                                NAMESPACES.stream().map(Bootstrap::namespace).toList()),
+                        defaults(RBAC, "clusterroles", rbac.clusterRoles()),
+                        defaults(RBAC, "clusterrolebindings", rbac.clusterRoleBindings()),
+                        defaults(RBAC, "roles", rbac.roles()),
+                        defaults(RBAC, "rolebindings", rbac.roleBindings()),
+                        defaults("", "configmaps", configMaps),
+                        defaults(
+                                "apiregistration.k8s.io",
+                                "apiservices",
+                                LocalApis.ofBuiltIn(resources.kinds())),
+                        defaults(
+                                "scheduling.k8s.io",
+                                "priorityclasses",
+                                SystemPriorityClasses.all()))
+                .flatMap(each -> each);
+    }
+
+    private Stream<Default> defaults(String group, String plural, List<ObjectNode> objects) {
+        return objects.stream().map(each -> new Default(target(group, "v1", plural, each), each));
     }
 
     /** The ServiceCIDR that users may delete, but not miss. */

@@ -6,23 +6,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
+import java.util.List;
 
 /** Makes again, from time to time, what a cluster cannot do without and somebody deleted. */
 public final class Restorer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Restorer.class);
 
-    /** A look reads some twenty objects from memory. Upstream's servers look every 10 s to 60 s. */
+    /** A look reads some 200 objects from memory. Upstream's servers look every 10 s to 60 s. */
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
     /** A store that does not answer must not keep the server from ending. */
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
-    private final Thread thread;
+    private final List<Thread> threads;
     private final Runnable farewell;
 
-    Restorer(Runnable restore, Runnable farewell) {
+    /** Each task has its own thread, so that one that waits for a webhook delays no other. */
+    Restorer(List<Runnable> tasks, Runnable farewell) {
         this.farewell = farewell;
-        this.thread = WaitingThreads.builder().name("restorer").start(() -> keep(restore));
+        this.threads =
+                tasks.stream()
+                        .map(task ->
+                                WaitingThreads.builder().name("restorer").start(() -> keep(task)))
+                        .toList();
     }
 
     private static void keep(Runnable restore) {
@@ -43,7 +49,7 @@ public final class Restorer implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
+        threads.forEach(Thread::interrupt);
         try {
             WaitingThreads.builder().name("farewell").start(farewell).join(FAREWELL);
         } catch (InterruptedException e) {

@@ -1,0 +1,33 @@
+package dev.kaptan.controller.loop;
+
+import dev.kaptan.client.cache.Handler;
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.work.WorkQueue;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/** Recreation of the objects that come with the cluster, such as the default StorageClass. */
+public final class BuiltInObjects {
+
+    /**
+     * Leaves a user the time to replace an object, which takes a delete and a create where fields
+     * are immutable.
+     */
+    private static final Duration RESTORE_DELAY = Duration.ofSeconds(5);
+
+    private BuiltInObjects() {}
+
+    /** Queues a key five seconds after each deletion of an object whose name matches. */
+    public static <T extends HasMetadata, K> void afterDeletion(
+            Informer<T> objects, Predicate<String> name, WorkQueue<K> queue, K key) {
+        objects.handle(
+                Handler.onDeleted(last -> {
+                    if (name.test(last.getMetadata().getName())) {
+                        queue.addAfter(key, RESTORE_DELAY);
+                    }
+                }));
+    }
+}
