@@ -5,6 +5,8 @@ import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.Report;
 import dev.kaptan.benchmarks.Sample;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -30,6 +32,17 @@ public final class GetsBesideOpenApi implements Benchmark {
     private static final Duration PERIOD = Duration.ofMillis(10);
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration BASELINE = Duration.ofSeconds(5);
+
+    /** Its deletion is the change after which the documents are built again. */
+    private static final String SPARE = "things.spare.example.com";
+
+    private static final String SPARE_CRD =
+            """
+            {"metadata": {"name": "things.spare.example.com"},
+             "spec": {"group": "spare.example.com", "scope": "Cluster",
+              "names": {"plural": "things", "kind": "Thing"}, "versions": [{"name": "v1",
+              "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}}]}}
+            """;
 
     private record Download(String name, String path, String accept, String encoding) {}
 
@@ -60,6 +73,7 @@ public final class GetsBesideOpenApi implements Benchmark {
                 Report.of("beside", "seconds", "MB each", "gets", "p50, ms", "p99, ms", "max, ms");
         try (Api api = Api.open(arguments);
                 Api downloader = Api.open(arguments)) {
+            api.ignoringRepetition(() -> api.post(CRDS, SPARE_CRD));
             install(api, crds);
             Callable<Long> pause =
                     () -> {
@@ -68,9 +82,10 @@ public final class GetsBesideOpenApi implements Benchmark {
                     };
             measure(Report.of("", "", "", "", "", "", ""), "warm-up", api, List.of(pause));
             measure(report, "nothing", api, List.of(pause));
-            for (String round : List.of("first", "again", "after a new CRD")) {
+            for (String round : List.of("first", "again", "after a change")) {
                 if (round.startsWith("after")) {
-                    addCrd(api);
+                    api.delete(CRDS + "/" + SPARE);
+                    awaitGone(api);
                 }
                 for (Download each : DOWNLOADS) {
                     measure(
@@ -84,7 +99,8 @@ public final class GetsBesideOpenApi implements Benchmark {
         return report;
     }
 
-    private static void install(Api api, Path crds) throws IOException {
+    private static void install(Api api, Path crds) throws IOException, InterruptedException {
+        String last = SPARE;
         int installed = 0;
         try (var lines = Files.newBufferedReader(crds)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -92,25 +108,25 @@ public final class GetsBesideOpenApi implements Benchmark {
                 try {
                     api.ignoringRepetition(() -> api.post(CRDS, crd));
                     installed++;
+                    last =
+                            api.client()
+                                    .getKubernetesSerialization()
+                                    .unmarshal(crd, GenericKubernetesResource.class)
+                                    .getMetadata()
+                                    .getName();
                 } catch (Api.Refused refused) {
                     System.err.println(refused.getMessage());
                 }
             }
         }
+        while (!api.get(CRDS + "/" + last).contains("InitialNamesAccepted")) {
+            Thread.sleep(BASELINE);
+        }
         System.err.println(installed + " CRDs are installed");
     }
 
-    private static void addCrd(Api api) throws InterruptedException {
-        String group = "g" + System.nanoTime() + ".example.com";
-        api.post(
-                CRDS,
-                """
-                {"metadata": {"name": "things.%1$s"}, "spec": {"group": "%1$s", "scope": "Cluster",
-                 "names": {"plural": "things", "kind": "Thing"}, "versions": [{"name": "v1",
-                 "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}}]}}
-                """
-                        .formatted(group));
-        while (!api.get("/apis").contains(group)) {
+    private static void awaitGone(Api api) throws InterruptedException {
+        while (api.get("/apis").contains("spare.example.com")) {
             Thread.sleep(PERIOD);
         }
     }
@@ -160,6 +176,8 @@ public final class GetsBesideOpenApi implements Benchmark {
                 millis[i] = gets.get(i).get();
             }
             var latency = Sample.of(millis);
+            System.err.println(
+                    name + ": " + rounded(seconds) + " s, gets in ms " + latency.summary(1));
             report.row(
                     name,
                     rounded(seconds),
