@@ -77,7 +77,7 @@ final class Kubectl implements AutoCloseable {
         return feed("", arguments);
     }
 
-    /** The same with a text on its standard input. */
+    /** The same with a manifest, in YAML or JSON, on its standard input. */
     String feed(String input, String... arguments) throws Exception {
         Output output = attempt(input, arguments);
         Expect.same(0, output.code(), "the exit code of " + List.of(arguments) + " " + output);
@@ -86,7 +86,8 @@ final class Kubectl implements AutoCloseable {
 
     Output attempt(String input, String... arguments) throws Exception {
         runs++;
-        Path in = Files.writeString(file("in"), input);
+        // kubectl 1.32 reads a manifest that starts with a brace as JSON.
+        Path in = Files.writeString(file("in"), input.isEmpty() ? "" : "---\n" + input);
         Path errors = file("errors");
         Process process = start(in.toFile(), errors.toFile(), arguments);
         Path text = file("out");

@@ -19,7 +19,9 @@ final class SpareHost implements HostAccess, AutoCloseable {
 
     private final LocalHost commands = new LocalHost();
     private final String name = "kaptan-odd-" + ProcessHandle.current().pid();
-    private final boolean real = commands.run(List.of("ip", "netns", "add", name));
+    private final boolean real =
+            commands.run(List.of("nft", "--version"))
+                    && commands.run(List.of("ip", "netns", "add", name));
     private final ConcurrentLinkedQueue<String> taken = new ConcurrentLinkedQueue<>();
 
     SpareHost() throws InterruptedException {
