@@ -132,6 +132,33 @@ abstract class NeighboursScenario {
     }
 
     @Test
+    void namesInPaths() throws Exception {
+        var objects = new NamesInPaths(loud);
+        try {
+            objects.create();
+            canary.sings();
+            objects.assertReported();
+        } finally {
+            objects.delete();
+        }
+    }
+
+    @Test
+    void largeGeneratedDocuments() throws Exception {
+        var documents = new LargeDocuments(loud);
+        try {
+            for (int i = 0; i < 4 * neighbourhood.crowd(); i++) {
+                documents.define();
+                documents.leaveUnread();
+            }
+            canary.sings();
+            documents.assertComplete();
+        } finally {
+            documents.delete();
+        }
+    }
+
+    @Test
     void clientsThatBreakTls() throws Exception {
         crowd(100, i -> loud.leavePlain(i % 2 == 0 ? "GET / HTTP/1.1\r\n\r\n" : "\26"));
         canary.sings();
