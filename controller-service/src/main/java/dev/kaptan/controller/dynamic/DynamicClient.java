@@ -53,15 +53,17 @@ public final class DynamicClient {
         return read(response, PartialObjectMetadata.class);
     }
 
-    /** The metadata of all objects of a list. */
+    /** The metadata of all objects of a list, whose path may have a query. */
     public List<PartialObjectMetadata> list(String path) throws InterruptedException {
         return Pager.list(
-                options -> read(path + query(options), LIST, PartialObjectMetadataList.class));
+                options -> read(withPage(path, options), LIST, PartialObjectMetadataList.class));
     }
 
-    private static String query(ListOptions options) {
+    private static String withPage(String path, ListOptions options) {
         var token = options.getContinue();
-        return "?limit="
+        return path
+                + (path.contains("?") ? "&" : "?")
+                + "limit="
                 + options.getLimit()
                 + (token == null
                         ? ""
