@@ -135,6 +135,7 @@ services:
       - --kaptan.agent.tls.client-ca=/keys/ca.crt
       - --kaptan.agent.service-proxy.enabled=true
       - --kaptan.agent.service-proxy.in-container=true
+      - --kaptan.agent.service-proxy.allow-external-traffic=${KAPTAN_ALLOW_EXTERNAL_TRAFFIC:-false}
       - --kaptan.agent.service-proxy.table=kaptan_compose
       - --kaptan.agent.service-proxy.kubeconfig=/network/network.conf
       - --kaptan.agent.service-proxy.service-cidr=10.128.0.0/16

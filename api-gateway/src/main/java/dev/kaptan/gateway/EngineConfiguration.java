@@ -118,6 +118,7 @@ class EngineConfiguration {
             UsageReader usage,
             AggregationConfig extensions,
             int port) {
+        var bridge = properties.bridgeAddress();
         return new ApiServerConfig(
                 store,
                 storedValues,
@@ -125,8 +126,12 @@ class EngineConfiguration {
                 new SecureRandom(),
                 properties.serviceCidr(),
                 ApiServerConfig.PortRange.NODE_PORTS,
-                AdvertiseAddress.of(properties.advertiseAddress(), properties.listen().address()),
+                bridge != null
+                        ? bridge
+                        : AdvertiseAddress.of(
+                                properties.advertiseAddress(), properties.listen().address()),
                 port,
+                bridge != null,
                 keys,
                 tokens.all(),
                 authorizers,

@@ -39,6 +39,9 @@ import java.util.Set;
  * @param serviceCidr addresses of Services
  * @param advertiseAddress where pods reach this server; absent: the listen address, or this
  *     machine's first own address where that is a loopback or wildcard one
+ * @param bridgeAddress the host's address on the Pod bridge, for the only API server of a
+ *     single-host cluster that listens on loopback. The server also listens there, as soon as the
+ *     bridge exists, and publishes this address instead of {@code advertiseAddress}
  * @param anonymous whether requests without credentials go on as {@code system:anonymous}; absent:
  *     they do, unless {@code authenticationConfig} says otherwise
  * @param components URLs of the health of further components, by their names; what {@code kubectl
@@ -65,6 +68,7 @@ public record GatewayProperties(
         @Nullable Path tokenFile,
         @DefaultValue("10.96.0.0/16") String serviceCidr,
         @Nullable String advertiseAddress,
+        @Nullable String bridgeAddress,
         @Nullable Boolean anonymous,
         @DefaultValue Limits limits,
         @DefaultValue Shutdown shutdown,

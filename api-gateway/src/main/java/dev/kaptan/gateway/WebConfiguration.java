@@ -61,6 +61,7 @@ class WebConfiguration {
         return HttpsServer.factory(
                 TlsContexts.server(tls.identity(), tls.clientAuthorities()),
                 properties.listen(),
+                properties.bridgeAddress(),
                 shutdown);
     }
 

@@ -26,6 +26,8 @@ import java.util.stream.IntStream;
  *     everything on loopback
  * @param controlPlane what this machine knows of others that serve the cluster, too; null where it
  *     serves alone
+ * @param allowExternalTraffic whether other hosts reach node ports, host ports and the addresses of
+ *     Pods and Services; always the case with an {@code advertiseAddress}
  */
 record ClusterOptions(
         Path dataDirectory,
@@ -37,7 +39,8 @@ record ClusterOptions(
         ServiceNetwork services,
         @Nullable StoreEndpoints etcd,
         @Nullable String advertiseAddress,
-        @Nullable ControlPlane controlPlane) {
+        @Nullable ControlPlane controlPlane,
+        boolean allowExternalTraffic) {
 
     static final String LOOPBACK = "127.0.0.1";
 
@@ -90,7 +93,8 @@ record ClusterOptions(
                 services,
                 etcd,
                 null,
-                null);
+                null,
+                false);
     }
 
     private static void requireOneMember(
@@ -122,7 +126,8 @@ record ClusterOptions(
                 services,
                 etcd,
                 advertiseAddress,
-                plane);
+                plane,
+                allowExternalTraffic);
     }
 
     private static boolean isReachable(String address) {
@@ -149,7 +154,8 @@ record ClusterOptions(
                 services,
                 etcd,
                 advertiseAddress,
-                controlPlane);
+                controlPlane,
+                allowExternalTraffic);
     }
 
     List<String> nodeNames() {
@@ -185,6 +191,11 @@ record ClusterOptions(
     /** Where clients and Pods of other machines find the API; of a cluster without, loopback. */
     String apiAddress() {
         return advertiseAddress == null ? LOOPBACK : advertiseAddress;
+    }
+
+    /** The address in the {@code kubernetes} EndpointSlice, at which Pods reach the API. */
+    String apiEndpoint() {
+        return machineAddress(0);
     }
 
     /**

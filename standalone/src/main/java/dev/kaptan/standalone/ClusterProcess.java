@@ -271,7 +271,7 @@ final class ClusterProcess {
         return new Subjects(
                 options.server(),
                 options.server(),
-                Stream.of(ClusterOptions.LOOPBACK, "localhost", options.apiAddress())
+                Stream.of(ClusterOptions.LOOPBACK, "localhost", options.apiEndpoint())
                         .distinct()
                         .toList(),
                 options.services().api(),

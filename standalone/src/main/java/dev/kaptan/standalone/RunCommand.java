@@ -47,6 +47,9 @@ final class RunCommand implements Callable<Integer> {
     @Option(names = "--apiserver-advertise-address")
     private @Nullable String advertiseAddress;
 
+    @Option(names = "--allow-external-traffic", arity = "0..1", fallbackValue = "true")
+    private boolean allowExternalTraffic;
+
     @Option(names = "--pod-network")
     private @Nullable String podNetwork;
 
@@ -79,7 +82,8 @@ final class RunCommand implements Callable<Integer> {
                         ServiceNetworkChoice.of(dataDirectory).choose(store),
                         store,
                         address(plane),
-                        plane);
+                        plane,
+                        allowExternalTraffic);
         requireOwn(options.advertiseAddress());
         var choice = new ManifestChoice(options.dataDirectory());
         var announced = new AtomicBoolean();

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The properties of each service in a standalone cluster, as {@code --name=value} arguments. */
 record ServiceArguments(ClusterOptions options, ClusterPki pki) {
@@ -115,6 +114,9 @@ record ServiceArguments(ClusterOptions options, ClusterPki pki) {
     String[] gateway() {
         var arguments = new ArrayList<>(store());
         arguments.addAll(List.of(gatewayItself()));
+        if (!options.apiEndpoint().equals(options.apiAddress())) {
+            arguments.add(property("kaptan.gateway.bridge-address", options.apiEndpoint()));
+        }
         arguments.addAll(ownFiles());
         return arguments.toArray(String[]::new);
     }
@@ -270,16 +272,11 @@ record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                 property(
                         "kaptan.agent.service-proxy.other-machines",
                         options.advertiseAddress() != null),
-                property("kaptan.agent.service-proxy.nodes", String.join(",", options.nodeNames())),
-                property("kaptan.agent.service-proxy.agents", hiddenAgents()));
-    }
-
-    /** Those that Pods do not find where they listen. */
-    private String hiddenAgents() {
-        return IntStream.range(0, options.nodes())
-                .filter(i -> !options.agentAddress(i).equals(options.machineAddress(i)))
-                .mapToObj(i -> options.agentAddress(i) + ":" + options.agentPort(i))
-                .collect(Collectors.joining(","));
+                property(
+                        "kaptan.agent.service-proxy.allow-external-traffic",
+                        options.allowExternalTraffic()),
+                property(
+                        "kaptan.agent.service-proxy.nodes", String.join(",", options.nodeNames())));
     }
 
     private String[] agentItself(int index) {

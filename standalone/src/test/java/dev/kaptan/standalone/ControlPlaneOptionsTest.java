@@ -50,7 +50,8 @@ class ControlPlaneOptionsTest {
                 ServiceNetwork.USUAL,
                 etcd,
                 address,
-                null);
+                null,
+                false);
     }
 
     @Test

@@ -8,6 +8,8 @@ import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -45,6 +47,17 @@ class ServiceArgumentsTest {
                         ServiceNetwork.USUAL,
                         etcd);
         return new ServiceArguments(options, new ClusterPki(directory, Clock.systemUTC()));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void servesTheApiOnTheBridgeAndKeepsOtherHostsOut() {
+        assertThat(arguments(null).gateway())
+                .contains(
+                        "--kaptan.gateway.listen=127.0.0.1:6443",
+                        "--kaptan.gateway.bridge-address=10.244.0.1");
+        assertThat(arguments(null).agent(0))
+                .contains("--kaptan.agent.service-proxy.allow-external-traffic=false");
     }
 
     @Test

@@ -24,6 +24,8 @@ import java.util.random.RandomGenerator;
  * @param serviceCidr addresses of Services, for example {@code 10.96.0.0/16}
  * @param advertiseAddress where pods reach this server; the endpoint of the Service {@code
  *     kubernetes}
+ * @param hostLocal whether only this host and its Pods reach {@code advertiseAddress}, so that the
+ *     server has no peers and keeps no lease; always the case for a loopback address
  * @param tokenAuthenticators of tokens without audiences, which TokenReview asks after that of the
  *     service accounts
  * @param authorizers who decides what users may do
@@ -42,6 +44,7 @@ public record ApiServerConfig(
         PortRange nodePorts,
         String advertiseAddress,
         int advertisePort,
+        boolean hostLocal,
         ServiceAccountKeys serviceAccounts,
         List<TokenAuthenticator> tokenAuthenticators,
         AuthorizerOrder authorizers,

@@ -170,6 +170,7 @@ final class Engine implements ApiServer {
                         range,
                         config.advertiseAddress(),
                         config.advertisePort(),
+                        config.hostLocal(),
                         config.clock());
         this.aggregation =
                 new Aggregation(

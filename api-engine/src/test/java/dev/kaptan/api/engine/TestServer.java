@@ -137,6 +137,7 @@ final class TestServer implements AutoCloseable {
                                 PortRange.NODE_PORTS,
                                 "127.0.0.1",
                                 6443,
+                                false,
                                 new ServiceAccountKeys(
                                         keys.getPrivate(),
                                         keys.getPublic(),

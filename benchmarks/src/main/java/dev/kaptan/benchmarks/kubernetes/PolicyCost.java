@@ -172,6 +172,7 @@ public final class PolicyCost implements Benchmark {
                         PortRange.NODE_PORTS,
                         "127.0.0.1",
                         6443,
+                        false,
                         new ServiceAccountKeys(
                                 keys.getPrivate(), keys.getPublic(), "https://localhost"),
                         List.of(),

@@ -113,7 +113,7 @@ final class SpareHost implements HostAccess, AutoCloseable {
 
     /** The paths would be the machine's own. */
     @Override
-    public void switchOn(Path file) {}
+    public void setSwitch(Path file, boolean on) {}
 
     @Override
     public void close() {

@@ -32,7 +32,7 @@ class RunningProxyTest {
                 }
 
                 @Override
-                public void switchOn(Path file) {}
+                public void setSwitch(Path file, boolean on) {}
             };
 
     @Test

@@ -99,8 +99,10 @@ final class SandboxRequest {
                 });
     }
 
+    /** Without an address Docker also listens by IPv6, where the node's IPv4 rules do not apply. */
     private static PortBinding binding(PortMapping mapping) {
-        var host = new Ports.Binding(mapping.hostIp(), Integer.toString(mapping.hostPort()));
+        var address = mapping.hostIp() == null ? "0.0.0.0" : mapping.hostIp();
+        var host = new Ports.Binding(address, Integer.toString(mapping.hostPort()));
         return new PortBinding(host, exposed(mapping));
     }
 }

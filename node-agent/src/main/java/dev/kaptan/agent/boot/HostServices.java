@@ -22,6 +22,7 @@ import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.ProxySettings.HostDns;
 import dev.kaptan.network.proxy.RuleSource;
 import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.network.proxy.TableProbe;
 import dev.kaptan.runtime.ContainerRuntime;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -80,7 +81,9 @@ final class HostServices implements AutoCloseable {
                         properties.serviceCidr(),
                         properties.loadBalancerCidr(),
                         nodes,
-                        new HostDns(properties.dnsAddress(), dns.port()));
+                        new HostDns(properties.dnsAddress(), dns.port()),
+                        properties.allowExternalTraffic() || properties.otherMachines());
+        dns.listenAt(settings.bridgeAddress());
         var engine =
                 HostRules.isRoot() && !properties.inContainer()
                         ? null
@@ -106,13 +109,6 @@ final class HostServices implements AutoCloseable {
                         policies == null ? RuleSource.NONE : policies,
                         () -> zone(node),
                         new Complaints(events::warning, clock));
-        for (var listening : properties.agents()) {
-            int colon = listening.lastIndexOf(':');
-            proxy.lead(
-                    agent.address(),
-                    listening.substring(0, colon),
-                    Integer.parseInt(listening.substring(colon + 1)));
-        }
         proxy.start();
         var routes =
                 view == null || !properties.otherMachines()
@@ -128,6 +124,15 @@ final class HostServices implements AutoCloseable {
         if (routes != null) {
             routes.start();
         }
+        var probe = TableProbe.open(properties.table());
+        probe.start(
+                proxy::hasWritten,
+                () -> {
+                    proxy.restore();
+                    if (routes != null) {
+                        routes.restore();
+                    }
+                });
         Guard guard = policies == null ? (client, server, port) -> true : policies::lets;
         var secrets =
                 view == null || !properties.readsSecrets()
@@ -154,7 +159,7 @@ final class HostServices implements AutoCloseable {
                         ? () -> removeRules(engine, properties, agent)
                         : null;
         var parts =
-                Stream.of(gateways, ingresses, routes, proxy, view, dns, rules, engine)
+                Stream.of(probe, gateways, ingresses, routes, proxy, view, dns, rules, engine)
                         .filter(Objects::nonNull);
         return new HostServices(
                 proxy, policies, properties.dnsAddress(), List.copyOf(parts.toList()));

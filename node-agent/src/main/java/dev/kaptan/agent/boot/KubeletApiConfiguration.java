@@ -9,10 +9,14 @@ import dev.kaptan.agent.volume.VolumeDirectories;
 import dev.kaptan.agent.worker.RuntimeView;
 import dev.kaptan.client.boot.TokenAccess;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.service.http.ExtraListener;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.eclipse.jetty.server.ServerConnector;
+import org.springframework.boot.jetty.ConfigurableJettyWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.servlet.ConfigurableServletWebServerFactory;
@@ -54,6 +58,21 @@ class KubeletApiConfiguration {
             factory.setPort(properties.listenPort());
             factory.setAddress(address(properties));
             factory.setSsl(ssl(properties.tls()));
+        };
+    }
+
+    /**
+     * An agent that listens on loopback also serves Pods, at the node's address on their bridge.
+     */
+    @Bean
+    WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> bridgeListener(
+            AgentProperties properties) {
+        return factory -> {
+            var bridge = Cidr.parse(properties.clusterCidr()).gateway().toString();
+            if (address(properties).isLoopbackAddress() && properties.address().equals(bridge)) {
+                factory.addServerCustomizers(server ->
+                        ExtraListener.add((ServerConnector) server.getConnectors()[0], bridge));
+            }
         };
     }
 

@@ -5,7 +5,6 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -19,12 +18,12 @@ import java.util.Set;
  * @param dnsAddress of the cluster's DNS Service, at which the host's own server answers where the
  *     Service has no endpoints
  * @param nodes that this host has; the agent's own if none is named
- * @param agents of these nodes that listen on loopback, as {@code 127.0.0.1:10250}: Pods reach them
- *     at the same port of the node's address
  * @param kubeconfig of a user who may read what the agent may not, the Pods of other nodes among
  *     it; without one the host enforces no NetworkPolicies
  * @param otherMachines whether the cluster has nodes on other machines, to whose Pods routes are
  *     kept; takes a {@code kubeconfig} that may read Nodes
+ * @param allowExternalTraffic whether new connections from other interfaces than the Pod bridge
+ *     reach Pods, Services, node ports and host ports; implied by {@code otherMachines}
  * @param inContainer whether the agent itself runs in a container, which has the host's network:
  *     the host is then changed through the engine, and is as before once the agent has ended
  * @param readsSecrets whether that user may read Secrets; else Ingresses are served without HTTPS
@@ -37,14 +36,13 @@ public record ServiceProxyProperties(
         @Nullable String loadBalancerCidr,
         @DefaultValue("10.96.0.10") String dnsAddress,
         @DefaultValue Set<String> nodes,
-        @DefaultValue List<String> agents,
         @Nullable Path kubeconfig,
         @DefaultValue("false") boolean otherMachines,
+        @DefaultValue("false") boolean allowExternalTraffic,
         @DefaultValue("false") boolean inContainer,
         @DefaultValue("true") boolean readsSecrets) {
 
     public ServiceProxyProperties {
         nodes = Set.copyOf(nodes);
-        agents = List.copyOf(agents);
     }
 }

@@ -79,8 +79,8 @@ public final class EngineHost implements HostAccess, AutoCloseable {
     }
 
     @Override
-    public synchronized void switchOn(Path file) throws IOException {
-        var result = exec(List.of("sh", "-c", "echo 1 >" + HOST + file));
+    public synchronized void setSwitch(Path file, boolean on) throws IOException {
+        var result = exec(List.of("sh", "-c", "echo %d >%s%s".formatted(on ? 1 : 0, HOST, file)));
         if (result.exitCode() != 0) {
             throw new IOException(result.text().strip());
         }

@@ -89,7 +89,7 @@ class HostNetworkTest {
         }
 
         @Override
-        public void switchOn(Path file) {}
+        public void setSwitch(Path file, boolean on) {}
     }
 
     @BeforeEach
@@ -97,7 +97,8 @@ class HostNetworkTest {
         api = new TestApi();
         informers = new Informers(api.client, SkipReport.toLog());
         var settings =
-                new ProxySettings("test", "198.18.0.0/16", "10.96.0.0/16", null, Set.of("n"), null);
+                new ProxySettings(
+                        "test", "198.18.0.0/16", "10.96.0.0/16", null, Set.of("n"), null, true);
         proxy =
                 ServiceProxy.on(
                         host,

@@ -7,17 +7,19 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
-/** Takes questions by UDP and TCP on one port of the loopback address. */
-final class DnsPort implements AutoCloseable {
+/** Takes questions by UDP and TCP on one port of one address. */
+final class DnsPort implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DnsPort.class);
 
@@ -40,15 +42,21 @@ final class DnsPort implements AutoCloseable {
     private final Questions questions;
     private final DatagramSocket datagrams;
     private final DnsConnections connections;
+    private final Duration timeout;
     private final Turns turns = new Turns(AT_ONCE, OF_ONE_CLIENT);
 
-    private DnsPort(Questions questions, DatagramSocket datagrams, DnsConnections connections) {
+    private DnsPort(
+            Questions questions,
+            DatagramSocket datagrams,
+            DnsConnections connections,
+            Duration timeout) {
         this.questions = questions;
         this.datagrams = datagrams;
         this.connections = connections;
+        this.timeout = timeout;
     }
 
-    /** On a port that is free for both protocols. */
+    /** On a loopback port that is free for both protocols. */
     static DnsPort open(Answering answering) throws IOException {
         return open(answering, PATIENCE);
     }
@@ -59,22 +67,37 @@ final class DnsPort implements AutoCloseable {
     static DnsPort open(Answering answering, Duration patience) throws IOException {
         var questions = new Questions(answering);
         for (int attempt = 0; ; attempt++) {
-            var datagrams = new DatagramSocket(0, InetAddress.getLoopbackAddress());
             try {
-                var server =
-                        new ServerSocket(
-                                datagrams.getLocalPort(), 50, InetAddress.getLoopbackAddress());
-                var connections = new DnsConnections(questions, server, patience);
-                var port = new DnsPort(questions, datagrams, connections);
-                Thread.ofVirtual().name("dns-udp").start(port::receive);
-                Thread.ofVirtual().name("dns-tcp").start(connections::accept);
-                return port;
+                return bind(
+                        questions,
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        patience);
             } catch (IOException e) {
-                datagrams.close();
                 if (attempt == 10) {
                     throw e;
                 }
             }
+        }
+    }
+
+    /** Opens a second port that gives the same responses. */
+    DnsPort copyAt(InetSocketAddress address) throws IOException {
+        return bind(questions, address, timeout);
+    }
+
+    private static DnsPort bind(Questions questions, InetSocketAddress address, Duration timeout)
+            throws IOException {
+        var datagrams = new DatagramSocket(address);
+        try {
+            var server = new ServerSocket(datagrams.getLocalPort(), 50, address.getAddress());
+            var connections = new DnsConnections(questions, server, timeout);
+            var port = new DnsPort(questions, datagrams, connections, timeout);
+            Thread.ofVirtual().name("dns-udp").start(port::receive);
+            Thread.ofVirtual().name("dns-tcp").start(connections::accept);
+            return port;
+        } catch (IOException e) {
+            datagrams.close();
+            throw e;
         }
     }
 

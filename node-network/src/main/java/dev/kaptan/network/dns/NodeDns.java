@@ -1,18 +1,23 @@
 package dev.kaptan.network.dns;
 
 import dev.kaptan.client.cache.Informers;
+import dev.kaptan.service.DeferredBind;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
 /**
- * The DNS server of a host's Pods. It listens on loopback; the service proxy leads questions to it
- * that Pods send to the cluster's DNS Service.
+ * The DNS server of a host's Pods. It listens on loopback and on the Pod bridge, where the service
+ * proxy sends the queries for the cluster's DNS Service.
  */
 public final class NodeDns implements AutoCloseable {
 
     private final DnsPort port;
+    private volatile @Nullable DeferredBind bridge;
 
     private NodeDns(DnsPort port) {
         this.port = port;
@@ -34,13 +39,22 @@ public final class NodeDns implements AutoCloseable {
         return new NodeDns(DnsPort.open(new Answering(zone, others)));
     }
 
-    /** By UDP and TCP, on the loopback address. */
+    /** Also serves at the same port of this IP address, as soon as the host has it. */
+    public void listenAt(String address) {
+        bridge = DeferredBind.start(new InetSocketAddress(address, port()), port::copyAt);
+    }
+
+    /** By UDP and TCP. */
     public int port() {
         return port.number();
     }
 
     @Override
     public void close() throws IOException {
+        var second = bridge;
+        if (second != null) {
+            second.close();
+        }
         port.close();
     }
 }

@@ -200,7 +200,8 @@ public final class GatewayProxy implements AutoCloseable {
                 pods = new Backends(informers, new SplittableRandom());
                 backends = pods;
             }
-            now = new Running(new ProxyServer(pods, guard), new HashMap<>());
+            var server = new ProxyServer(pods, guard).listeningAt(entrance.bridgeAddress());
+            now = new Running(server, new HashMap<>());
             running = now;
         }
         return now;

@@ -2,6 +2,7 @@ package dev.kaptan.network.http;
 
 import dev.kaptan.service.http.ClientConnector;
 import dev.kaptan.service.http.EndedChunks;
+import dev.kaptan.service.http.ExtraListener;
 import dev.kaptan.service.http.KeepAlive;
 import dev.kaptan.service.http.RequestThreads;
 import dev.kaptan.service.http.UnfinishedRequests;
@@ -54,6 +55,7 @@ public final class ProxyServer implements AutoCloseable {
     private final Servers servers;
     private final Guard guard;
     private final Duration bodySilence;
+    private volatile @Nullable String bridgeAddress;
     private final ThreadPool threads = RequestThreads.unbounded("proxy");
     private final HttpClient client = new HttpClient();
 
@@ -91,6 +93,14 @@ public final class ProxyServer implements AutoCloseable {
     }
 
     /**
+     * Servers that are opened from now on also listen at this IP address, where Pods reach them.
+     */
+    public ProxyServer listeningAt(String address) {
+        bridgeAddress = address;
+        return this;
+    }
+
+    /**
      * Begins to serve.
      *
      * @param certificates for HTTPS; null for plain HTTP
@@ -100,6 +110,10 @@ public final class ProxyServer implements AutoCloseable {
     public int open(Router router, @Nullable HostCertificates certificates) {
         var server = new Server(threads);
         var connector = connector(server, certificates);
+        var bridge = bridgeAddress;
+        if (bridge != null) {
+            ExtraListener.add(connector, bridge);
+        }
         server.setHandler(new ReverseProxy(router, servers, guard, client, bodySilence));
         KeepAlive.of(server);
         try {

@@ -1,6 +1,6 @@
 /**
- * An HTTP proxy on this host's loopback address that passes requests on to Pods. Where each goes is
- * said by a {@link dev.kaptan.network.http.Router}: of Ingresses, or of Gateways.
+ * An HTTP proxy on this host that passes requests on to Pods. Where each goes is said by a {@link
+ * dev.kaptan.network.http.Router}: of Ingresses, or of Gateways.
  */
 @NullMarked
 package dev.kaptan.network.http;

@@ -197,7 +197,7 @@ public final class IngressProxy implements AutoCloseable {
     }
 
     private ProxyServer serve(Backends backends) {
-        var started = new ProxyServer(backends, guard);
+        var started = new ProxyServer(backends, guard).listeningAt(entrance.bridgeAddress());
         int http = started.open(request -> routes.find(request), null);
         int https =
                 started.open(

@@ -82,6 +82,11 @@ public final class MachineRoutes implements AutoCloseable {
         controller.start();
     }
 
+    /** Writes the rules again, after something has removed them. Returns at once. */
+    public void restore() {
+        controller.queue().add(Work.ROUTES);
+    }
+
     private Outcome follow() throws IOException, InterruptedException {
         if (!nodes.synced() || !settings.synced()) {
             return Outcome.again(FIRST_LIST);

@@ -99,7 +99,8 @@ public final class Addresses {
         return text(Integer.toUnsignedLong(backwards ? Integer.reverseBytes(number) : number));
     }
 
-    private static String text(long address) {
+    /** The dotted decimals of the lowest 32 bits. */
+    public static String text(long address) {
         return "%d.%d.%d.%d"
                 .formatted(
                         address >> 24, address >> 16 & 0xff, address >> 8 & 0xff, address & 0xff);

@@ -9,12 +9,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /**
  * Tells load balancers whether this host has endpoints of a Service, at its {@code
@@ -27,6 +29,14 @@ final class HealthChecks implements AutoCloseable {
     private record Check(int port, AtomicInteger endpoints, HttpServer server) {}
 
     private final Map<ObjectKey, Check> checks = new HashMap<>();
+    private final Predicate<InetAddress> open;
+
+    /**
+     * @param open the local addresses at which requests get a response
+     */
+    HealthChecks(Predicate<InetAddress> open) {
+        this.open = open;
+    }
 
     /**
      * @param port 0 if the Service has none
@@ -56,7 +66,7 @@ final class HealthChecks implements AutoCloseable {
         }
     }
 
-    private static HttpServer serve(ObjectKey service, int port, AtomicInteger endpoints)
+    private HttpServer serve(ObjectKey service, int port, AtomicInteger endpoints)
             throws IOException {
         var server = HttpServer.create(new InetSocketAddress(port), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -65,9 +75,12 @@ final class HealthChecks implements AutoCloseable {
         return server;
     }
 
-    private static void answer(HttpExchange exchange, ObjectKey service, int endpoints)
+    private void answer(HttpExchange exchange, ObjectKey service, int endpoints)
             throws IOException {
         try (exchange) {
+            if (!open.test(exchange.getLocalAddress().getAddress())) {
+                return; // closes the connection
+            }
             var body =
                     """
                     {

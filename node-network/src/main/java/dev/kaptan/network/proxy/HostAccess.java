@@ -18,6 +18,6 @@ public interface HostAccess {
     /** Whether a program of the host runs and succeeds; its output is dropped. */
     boolean run(List<String> command) throws InterruptedException;
 
-    /** Writes 1 into a file below {@code /proc/sys} or {@code /sys}. */
-    void switchOn(Path file) throws IOException, InterruptedException;
+    /** Writes 1 or 0 into a file below {@code /proc/sys} or {@code /sys}. */
+    void setSwitch(Path file, boolean on) throws IOException, InterruptedException;
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * A server of this host that stands in for the endpoints of a Service that has none.
  *
- * @param ports of the host's loopback address, by the Service's ports
+ * @param ports of the host's address on the Pod bridge, by the Service's ports
  * @param addresses of this host at which the Service answers as well
  */
 public record HostServer(Map<Integer, Integer> ports, List<String> addresses) {

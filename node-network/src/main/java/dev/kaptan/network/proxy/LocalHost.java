@@ -51,7 +51,7 @@ public final class LocalHost implements HostAccess {
     }
 
     @Override
-    public void switchOn(Path file) throws IOException {
-        Files.writeString(file, "1");
+    public void setSwitch(Path file, boolean on) throws IOException {
+        Files.writeString(file, on ? "1" : "0");
     }
 }

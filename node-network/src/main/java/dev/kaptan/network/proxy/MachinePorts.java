@@ -28,7 +28,6 @@ final class MachinePorts {
 
     private final Path sockets;
     private final Callable<Set<String>> addresses;
-    private final Set<String> exceptions = new HashSet<>();
 
     private record Listening(String address, int port) {}
 
@@ -43,11 +42,6 @@ final class MachinePorts {
     MachinePorts(Path sockets, Callable<Set<String>> addresses) {
         this.sockets = sockets;
         this.addresses = addresses;
-    }
-
-    /** Leaves out a port that the host itself leads elsewhere. */
-    void except(String address, int port) {
-        exceptions.add(key(address, "tcp", port));
     }
 
     private static String key(String address, String protocol, int port) {
@@ -73,7 +67,7 @@ final class MachinePorts {
                         own,
                         found);
             }
-            found.removeAll(exceptions);
+
             return found;
         } catch (Exception e) {
             return Set.of();

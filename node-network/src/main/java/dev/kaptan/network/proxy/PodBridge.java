@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Prepares the bridge of the host's Pods, which the container engine makes with the first of them:
  * packets between Pods pass the host's rules, a Pod reaches itself through a Service, and Pods
- * reach Services whose endpoint listens on the host's loopback address, as the API server's does.
+ * reach the host neither at its loopback addresses nor by IPv6.
  */
 final class PodBridge {
 
@@ -38,6 +39,7 @@ final class PodBridge {
     private final Path settings;
     private final HostAddresses addresses;
     private final HostAccess host;
+    private volatile Set<String> bridges = Set.of();
     private final Set<Path> refused = ConcurrentHashMap.newKeySet();
 
     /** Names the interfaces that have an address within a range. */
@@ -56,20 +58,50 @@ final class PodBridge {
         this.host = host;
     }
 
-    /** Cheap where nothing is new. Several threads may call it at once. */
-    void prepare(String podNetwork) throws IOException, InterruptedException {
+    /**
+     * Cheap where nothing is new. Several threads may call it at once.
+     *
+     * @return whether {@link #claims} has changed
+     */
+    boolean prepare(String podNetwork) throws IOException, InterruptedException {
+        var found = new HashSet<String>();
         for (var name : addresses.within(podNetwork)) {
             var ports = interfaces.resolve(name).resolve("brif");
             if (Files.isDirectory(ports)) {
+                found.add(name);
                 load();
                 set(settings.resolve("bridge/bridge-nf-call-iptables"));
-                set(settings.resolve("ipv4/conf").resolve(name).resolve("route_localnet"));
+                isolate(name);
                 answerForOtherMachines(name);
                 for (var port : ports(ports)) {
                     set(port.resolve("hairpin_mode"));
                 }
             }
         }
+        boolean changed = !found.equals(bridges);
+        bridges = Set.copyOf(found);
+        return changed;
+    }
+
+    /** The rules for the bridges that {@link #prepare} has found. */
+    List<Claim> claims() {
+        return bridges.stream()
+                .filter(_ -> Ipv6Block.isNeeded())
+                .map(name -> new Claim("bridge " + name, List.of(), Set.of(new Ipv6Block(name))))
+                .toList();
+    }
+
+    /**
+     * Earlier builds and CNI's portmap plug-in enable {@code route_localnet}, which lets Pods send
+     * to 127.0.0.1 of the host whenever the table is missing.
+     */
+    private void isolate(String bridge) throws InterruptedException {
+        set(
+                settings.resolve("ipv4/conf").resolve(bridge).resolve("route_localnet"),
+                false,
+                Set.of("0"));
+        set(settings.resolve("ipv6/conf").resolve(bridge).resolve("disable_ipv6"));
+        set(interfaces.resolve(bridge).resolve("bridge/nf_call_ip6tables"));
     }
 
     /**
@@ -78,7 +110,7 @@ final class PodBridge {
      */
     private void answerForOtherMachines(String bridge) throws InterruptedException {
         set(settings.resolve("ipv4/conf").resolve(bridge).resolve("proxy_arp"));
-        set(settings.resolve("ipv4/neigh").resolve(bridge).resolve("proxy_delay"), ROUNDED);
+        set(settings.resolve("ipv4/neigh").resolve(bridge).resolve("proxy_delay"), true, ROUNDED);
     }
 
     /**
@@ -109,20 +141,26 @@ final class PodBridge {
     }
 
     private void set(Path file) throws InterruptedException {
-        set(file, Set.of("1"));
+        set(file, true, Set.of("1"));
     }
 
-    /** Turns a switch on; one that cannot be turned is named once. */
-    private void set(Path file, Set<String> on) throws InterruptedException {
+    /**
+     * Sets a switch; one that cannot be set is logged once.
+     *
+     * @param accepted values that need no change
+     */
+    private void set(Path file, boolean on, Set<String> accepted) throws InterruptedException {
         try {
-            if (!on.contains(Files.readString(file).strip())) {
-                host.switchOn(file);
+            if (!accepted.contains(Files.readString(file).strip())) {
+                host.setSwitch(file, on);
             }
         } catch (IOException e) {
             if (Files.exists(file.getParent()) && refused.add(file)) {
                 LOG.warn(
-                        "some packets to Services may be lost: {} cannot be set to 1: {}",
+                        "Services or the isolation of Pods may not work: {} cannot be set to {}:"
+                                + " {}",
                         file,
+                        on ? 1 : 0,
                         e.getMessage());
             }
         }

@@ -2,6 +2,7 @@ package dev.kaptan.network.proxy;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
 
@@ -15,6 +16,8 @@ import java.util.Set;
  *     it belongs to others
  * @param nodes that this host has: several in a cluster on one machine
  * @param dns null where the host has no DNS server for its Pods
+ * @param externalTraffic whether new connections from other interfaces than the Pod bridge reach
+ *     Pods and Services
  */
 public record ProxySettings(
         String table,
@@ -22,14 +25,15 @@ public record ProxySettings(
         String serviceNetwork,
         @Nullable String balancerNetwork,
         Set<String> nodes,
-        @Nullable HostDns dns) {
+        @Nullable HostDns dns,
+        boolean externalTraffic) {
 
     /**
      * A DNS server of this host that serves its Pods where the cluster's DNS Service has no
      * endpoints.
      *
      * @param address of the Service
-     * @param port where the server listens on loopback
+     * @param port where the server listens at {@link #bridgeAddress}
      */
     public record HostDns(String address, int port) {}
 
@@ -43,6 +47,18 @@ public record ProxySettings(
             requireRange("balancerNetwork", balancerNetwork);
         }
         nodes = Set.copyOf(nodes);
+    }
+
+    /** The host's address on the Pod bridge: the first one of the Pod network. */
+    public String bridgeAddress() {
+        return Addresses.text(Addresses.number(Addresses.first(podNetwork)) + 1);
+    }
+
+    /** Whether a node port that the agent serves itself accepts connections at a local address. */
+    boolean acceptsAt(InetAddress local) {
+        return externalTraffic
+                || local.isLoopbackAddress()
+                || local.getHostAddress().equals(bridgeAddress());
     }
 
     /** All ranges of Services. */

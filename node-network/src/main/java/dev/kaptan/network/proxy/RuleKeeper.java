@@ -36,6 +36,11 @@ final class RuleKeeper {
         return book;
     }
 
+    /** Makes the next {@link #write} replace the whole table. */
+    void invalidate() {
+        written = false;
+    }
+
     /**
      * Carries out what has changed; where nothing has, looks whether the table is still there.
      *

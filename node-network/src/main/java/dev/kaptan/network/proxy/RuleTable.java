@@ -71,9 +71,11 @@ final class RuleTable {
         return "list map ip %s %s\n".formatted(settings.table(), StickyChain.CLIENTS);
     }
 
-    /** Removes a table, whether there is one or not. */
+    /** Removes a table and its IPv6 counterpart, whether they exist or not. */
     static String remove(String table) {
-        return "table ip %1$s\ndelete table ip %1$s\n".formatted(table);
+        return (Ipv6Block.isNeeded() ? Stream.of("ip", "ip6") : Stream.of("ip"))
+                .map(family -> "table %1$s %2$s\ndelete table %1$s %2$s\n".formatted(family, table))
+                .collect(joining());
     }
 
     /** Fails where the table is gone. */
@@ -111,7 +113,12 @@ final class RuleTable {
     }
 
     private String empty() {
-        return "table ip " + settings.table() + " {\n" + sets() + hooks() + "}\n";
+        return "table ip "
+                + settings.table()
+                + " {\n"
+                + sets()
+                + new Hooks(settings).text()
+                + "}\n";
     }
 
     private String sets() {
@@ -146,69 +153,5 @@ final class RuleTable {
                                                 side.key(protocol),
                                                 protocol)))
                 .collect(joining());
-    }
-
-    private static String hooks() {
-        return """
-        chain lead {
-          ip daddr . ip protocol . th dport @listening return
-          ip daddr . ip protocol . th dport @guarded ip daddr . ip protocol . th dport . ip saddr != @allowed drop
-          ip daddr . ip protocol . th dport vmap @services
-          fib daddr type local ip protocol . th dport vmap @node_port_services
-        }
-        chain prerouting {
-          type nat hook prerouting priority dstnat
-          jump lead
-        }
-        chain output {
-          type nat hook output priority -100
-          jump lead
-        }
-        chain postrouting {
-          type nat hook postrouting priority srcnat
-          ct status dnat ip saddr . ip daddr @hairpin masquerade fully-random
-          meta mark and 0x1000 == 0x1000 meta mark set meta mark xor 0x1000 masquerade fully-random
-        }
-        chain remember {
-          meta l4proto udp ct state new ct status dnat ct mark set ip daddr map @flows
-          udp dport 30000-32767 ct state new ct status and dnat == 0 ct mark 0 fib daddr type local ct mark set 0xffffffff
-        }
-        chain after_prerouting {
-          type filter hook prerouting priority dstnat + 1
-          jump remember
-        }
-        chain after_output {
-          type filter hook output priority -99
-          jump remember
-        }
-        chain strangers_of_loopback {
-          type filter hook prerouting priority mangle
-          iifname != "lo" ip daddr 127.0.0.0/8 drop
-        }
-        chain refuse {
-          meta l4proto tcp reject with tcp reset
-          reject
-        }
-        chain leftover {
-          ct state established,related return
-          ip daddr . ip protocol . th dport @listening return
-          ip daddr . ip protocol . th dport @refused goto refuse
-          fib daddr type local ip protocol . th dport @node_port_refused goto refuse
-          ip daddr @service_network meta l4proto { tcp, udp, sctp } goto refuse
-          ip daddr @cluster_addresses meta l4proto { tcp, udp, sctp } goto refuse
-        }
-        chain leftover_input {
-          type filter hook input priority filter
-          jump leftover
-        }
-        chain leftover_forward {
-          type filter hook forward priority filter
-          jump leftover
-        }
-        chain leftover_output {
-          type filter hook output priority filter
-          jump leftover
-        }
-        """;
     }
 }

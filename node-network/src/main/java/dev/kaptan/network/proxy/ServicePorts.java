@@ -118,7 +118,8 @@ final class ServicePorts {
                         ? Integer.valueOf(dns.port())
                         : server.ports().get(port);
         return endpoints.isEmpty() && listening != null
-                ? List.of(new Endpoint("127.0.0.1", listening, true, false, true, true))
+                ? List.of(
+                        new Endpoint(settings.bridgeAddress(), listening, true, false, true, true))
                 : endpoints;
     }
 

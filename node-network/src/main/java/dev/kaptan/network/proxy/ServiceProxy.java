@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -44,7 +45,7 @@ public final class ServiceProxy implements AutoCloseable {
 
     private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(10);
 
-    /** Firewalls drop foreign tables when they are reloaded. */
+    /** Between syncs without a change. {@link TableProbe} notices a removed table sooner. */
     private static final Duration LONGEST_TRUST = Duration.ofMinutes(1);
 
     /** All changes are one piece of work: a burst of them costs one transaction. */
@@ -63,12 +64,13 @@ public final class ServiceProxy implements AutoCloseable {
     private final Controller<Work> controller;
     private final Set<ObjectKey> changed = new HashSet<>();
     private final RuleSource others;
-    private final HealthChecks health = new HealthChecks();
+    private final HealthChecks health;
     private final MachinePorts machine = new MachinePorts();
     private final Refusals refusals;
     private final Rounds rounds = new Rounds();
     private final Timer writes;
     private final CountDownLatch tried = new CountDownLatch(1);
+    private final AtomicBoolean tableLost = new AtomicBoolean();
     private volatile boolean works;
     private boolean admitted;
 
@@ -90,6 +92,7 @@ public final class ServiceProxy implements AutoCloseable {
             Complaints complaints) {
         this.settings = settings;
         this.rules = rules;
+        this.health = new HealthChecks(settings::acceptsAt);
         this.bridge = bridge;
         this.firewall = firewall;
         this.others = others;
@@ -147,33 +150,9 @@ public final class ServiceProxy implements AutoCloseable {
         host.changeRules(RuleTable.remove(table));
     }
 
-    /**
-     * Leads what comes for a port of this host to a server that listens at the same port of a
-     * loopback address. Called before the proxy starts.
-     *
-     * @param address of this host, which Pods know
-     */
-    public void lead(String address, String loopback, int port) {
-        var server = new Endpoint(loopback, port, true, false, true, true);
-        var led =
-                new ServicePort(
-                        "tcp",
-                        port,
-                        0,
-                        List.of(),
-                        List.of(address),
-                        List.of(),
-                        List.of(),
-                        false,
-                        false,
-                        0,
-                        List.of(server));
-        machine.except(address, port);
-        rules.replace(
-                "/" + address + ":" + port,
-                ServiceRules.of(List.of(led)).stream()
-                        .map(claim -> claim.by(Claim.Right.GIVEN))
-                        .toList());
+    /** Where servers of this host listen for Pods; see {@link #serve}. */
+    public String bridgeAddress() {
+        return settings.bridgeAddress();
     }
 
     /** Returns at once; rules are written when all Services are known. */
@@ -223,6 +202,11 @@ public final class ServiceProxy implements AutoCloseable {
         rules.replace("/machine", MachinePorts.claims(listening));
         refusals.tell(rules.book(), listening);
         bridge.prepare(settings.podNetwork());
+        rules.replace("/bridges", bridge.claims());
+        if (tableLost.getAndSet(false)) {
+            rules.invalidate();
+            admitted = false;
+        }
         try {
             rules.write();
             works = true;
@@ -253,7 +237,9 @@ public final class ServiceProxy implements AutoCloseable {
      */
     public void prepareBridge() throws InterruptedException {
         try {
-            bridge.prepare(settings.podNetwork());
+            if (bridge.prepare(settings.podNetwork())) {
+                controller.queue().add(Work.RULES);
+            }
         } catch (IOException e) {
             LOG.debug("the bridge of the Pods is left to the next round", e);
         }
@@ -268,6 +254,17 @@ public final class ServiceProxy implements AutoCloseable {
         long round = rounds.ask();
         controller.queue().add(Work.RULES);
         return rounds.await(round, FIRST_ATTEMPT) && works;
+    }
+
+    /** Writes the whole table again, after something has removed it. Returns at once. */
+    public void restore() {
+        tableLost.set(true);
+        controller.queue().add(Work.RULES);
+    }
+
+    /** Whether the last attempt to write the rules succeeded. Does not wait. */
+    public boolean hasWritten() {
+        return works;
     }
 
     /** Whether Services answer on this host; waits for the first attempt, but not for ever. */

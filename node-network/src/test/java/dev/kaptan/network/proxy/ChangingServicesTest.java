@@ -35,7 +35,7 @@ class ChangingServicesTest {
 
     private static final ProxySettings SETTINGS =
             new ProxySettings(
-                    "kaptan", "10.211.0.0/16", "10.96.0.0/16", null, Set.of("node"), null);
+                    "kaptan", "10.211.0.0/16", "10.96.0.0/16", null, Set.of("node"), null, true);
 
     private static final String TWO = "2 ready endpoints";
     private static final String ONE = "1 ready endpoint, on this node";
@@ -145,7 +145,7 @@ class ChangingServicesTest {
                     }
 
                     @Override
-                    public void switchOn(Path file) {}
+                    public void setSwitch(Path file, boolean on) {}
                 };
         keeper = new RuleKeeper(new RuleTable(SETTINGS), some, new ProgramFlows(some));
         aFlowFollowsItsService(
@@ -300,7 +300,7 @@ class ChangingServicesTest {
     /** Ingresses and names are served so. */
     @Test
     void aServerOfTheHostStandsInForMissingEndpoints() throws Exception {
-        lab.node.sh("sysctl -qw net.ipv4.conf.pods.route_localnet=1");
+
         var scenario = new Scenario(1, "externalTrafficPolicy Local; " + NONE);
         var service = scenario.service();
         var ports = new ServicePorts(SETTINGS, () -> "");

@@ -38,7 +38,7 @@ class HealthChecksTest {
     @Test
     void balancersLearnWhetherThisHostHasEndpoints() throws Exception {
         int port = freePort();
-        try (var checks = new HealthChecks()) {
+        try (var checks = new HealthChecks(_ -> true)) {
             checks.follow(SERVICE, port, 1);
             var healthy = ask(port);
             assertThat(healthy.statusCode()).isEqualTo(200);
@@ -64,9 +64,18 @@ class HealthChecksTest {
     }
 
     @Test
+    void aClosedAddressGetsNoResponse() throws Exception {
+        int port = freePort();
+        try (var checks = new HealthChecks(local -> !local.isLoopbackAddress())) {
+            checks.follow(SERVICE, port, 1);
+            assertThatThrownBy(() -> ask(port)).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
     void aTakenPortHarmsNoOtherService() throws Exception {
         try (var taken = new ServerSocket(0);
-                var checks = new HealthChecks()) {
+                var checks = new HealthChecks(_ -> true)) {
             checks.follow(SERVICE, taken.getLocalPort(), 1);
             int port = freePort();
             checks.follow(new ObjectKey("default", "other"), port, 1);

@@ -54,14 +54,6 @@ class MachinePortsTest {
     }
 
     @Test
-    void whatTheHostLeadsElsewhereIsLeftOut() throws Exception {
-        write("tcp", line("00000000:280A", "0A"));
-        var ports = ports();
-        ports.except("192.0.2.7", 10_250);
-        assertThat(ports.read()).containsExactly("127.0.0.1 . tcp . 10250");
-    }
-
-    @Test
     void aSystemThatDoesNotTellKeepsNothing() {
         assertThat(ports().read()).isEmpty();
     }

@@ -33,7 +33,7 @@ class PolicyTrafficTest {
 
     private static final ProxySettings SETTINGS =
             new ProxySettings(
-                    "kaptan", "10.211.0.0/16", "10.96.0.0/16", null, Set.of("node"), null);
+                    "kaptan", "10.211.0.0/16", "10.96.0.0/16", null, Set.of("node"), null, true);
 
     private static final String CLIENT = "10.211.0.99";
     private static final String P1 = "10.211.0.11";

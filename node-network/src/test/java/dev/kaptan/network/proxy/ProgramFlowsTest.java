@@ -28,7 +28,7 @@ class ProgramFlowsTest {
                     }
 
                     @Override
-                    public void switchOn(Path file) {}
+                    public void setSwitch(Path file, boolean on) {}
                 };
         new ProgramFlows(host).forget(IntStream.range(0, 1_000).boxed().toList());
         assertThat(commands).hasSize(1);

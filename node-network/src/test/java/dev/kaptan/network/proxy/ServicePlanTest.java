@@ -29,7 +29,8 @@ class ServicePlanTest {
                     "10.96.0.0/16",
                     "10.97.0.0/16",
                     Set.of("node"),
-                    null);
+                    null,
+                    true);
 
     /** A table that takes transactions as the kernel does. */
     private static final class Table {

@@ -20,7 +20,7 @@ class StickyClientsTest {
 
     private static final ProxySettings SETTINGS =
             new ProxySettings(
-                    "kaptan", "10.211.0.0/16", "10.96.0.0/16", null, Set.of("node"), null);
+                    "kaptan", "10.211.0.0/16", "10.96.0.0/16", null, Set.of("node"), null, true);
 
     private static final String STICKY = "sessionAffinity ClientIP, ";
     private static final String ONE = "1 ready endpoint, on this node";

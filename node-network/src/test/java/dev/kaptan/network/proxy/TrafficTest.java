@@ -47,7 +47,13 @@ class TrafficTest {
         lab = new Lab();
         var settings =
                 new ProxySettings(
-                        "kaptan", "10.211.0.0/16", "10.96.0.0/16", null, Set.of("node"), null);
+                        "kaptan",
+                        "10.211.0.0/16",
+                        "10.96.0.0/16",
+                        null,
+                        Set.of("node"),
+                        null,
+                        true);
         var ports = new ServicePorts(settings, () -> "");
         var book = new RuleBook();
         for (var row : TrafficRow.all()) {
@@ -63,10 +69,8 @@ class TrafficTest {
         }
         var script = new RuleTable(settings).whole(book.everything(), List.of());
         lab.node.sh(
-                "sysctl -qw net.ipv4.conf.pods.route_localnet=1"
-                    + " net.ipv4.conf.lan.route_localnet=1\n"
-                    + "for port in 99 11 12; do ip link set veth$port type bridge_slave hairpin on;"
-                    + " done\n"
+                "for port in 99 11 12; do ip link set veth$port type bridge_slave hairpin on;"
+                        + " done\n"
                         // Nobody has this address, and nobody shall ask the kernel for it in vain.
                         + "ip neighbour replace 10.211.0.77 lladdr 02:00:00:00:00:77 dev pods");
         lab.node.call(() -> {

@@ -31,6 +31,12 @@ public final class ClientConnector extends ServerConnector {
         return !arriving.isEmpty() || !getConnectedEndPoints().isEmpty();
     }
 
+    @Override
+    public void close() {
+        getBeans(ExtraListener.class).forEach(ExtraListener::close);
+        super.close();
+    }
+
     /** A closed connector ends its thread; Jetty's would try again without a pause. */
     @Override
     public void accept(int acceptor) throws IOException {

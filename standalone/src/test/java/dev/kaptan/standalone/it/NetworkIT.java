@@ -100,6 +100,25 @@ class NetworkIT {
         }
     }
 
+    /** Prometheus and Patroni connect to the endpoint, not to the Service. */
+    @Test
+    void theEndpointOfTheApiIsAnAddressThatPodsReachAndThatItsCertificateNames() {
+        var address =
+                cluster.get(
+                        "get",
+                        "endpointslice",
+                        "kubernetes",
+                        "-o",
+                        "jsonpath={.endpoints[0].addresses[0]}");
+        var port =
+                cluster.get(
+                        "get", "endpointslice", "kubernetes", "-o", "jsonpath={.ports[0].port}");
+
+        ask("direct", "nc -w 10 %s %s </dev/null", address, port);
+        assertThat(cluster.get("get", "--raw=/readyz", "--server=https://" + address + ":" + port))
+                .isEqualTo("ok");
+    }
+
     /** One of the nodes has the DNS server of the machine. */
     @Test
     void podsOfEveryNodeFindServicesByTheirNames() {

@@ -61,7 +61,8 @@ final class HostNetwork implements AutoCloseable {
                         "10.96.0.0/16",
                         null,
                         Set.of("node-1"),
-                        new ProxySettings.HostDns("10.96.0.10", dns.port()));
+                        new ProxySettings.HostDns("10.96.0.10", dns.port()),
+                        true);
         var policies = new NetworkPolicies(informers, () -> informers, Set.of("node-1"), clock);
         proxy =
                 ServiceProxy.on(

@@ -65,7 +65,7 @@ final class SpareHost implements HostAccess, AutoCloseable {
 
     /** The switches of this machine are not the test's. */
     @Override
-    public void switchOn(Path file) {}
+    public void setSwitch(Path file, boolean on) {}
 
     boolean hasRuleFor(String address) {
         return taken.stream().anyMatch(script -> script.contains(address + " . tcp . 80 "));

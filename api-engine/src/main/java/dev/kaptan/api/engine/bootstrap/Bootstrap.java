@@ -52,6 +52,7 @@ public final class Bootstrap {
     /**
      * @param range of the addresses of Services; the Service {@code kubernetes} has its first
      * @param advertiseAddress where this server is reached
+     * @param hostLocal whether only this host and its Pods reach that address
      */
     public Bootstrap(
             Resources resources,
@@ -60,12 +61,13 @@ public final class Bootstrap {
             AddressRange range,
             String advertiseAddress,
             int advertisePort,
+            boolean hostLocal,
             Clock clock) {
         this.resources = resources;
         this.pipeline = pipeline;
         this.range = range;
         this.port = advertisePort;
-        this.servers = new LivingServers(store, advertiseAddress, advertisePort);
+        this.servers = new LivingServers(store, advertiseAddress, advertisePort, hostLocal);
         this.missingLevels =
                 new MissingLevels(
                         resources.require(FLOWS, "v1", SCHEMAS),

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /**
  * The addresses of all API servers that share a store. Each server keeps a key with its own
  * address, as upstream's lease reconciler does; the store deletes the key of a server that has
- * died. A server on loopback has no others beside it, and writes nothing.
+ * died. A server that only its own host reaches has no others beside it, and writes nothing.
  */
 final class LivingServers {
 
@@ -27,19 +27,22 @@ final class LivingServers {
     private final KeyValueStore store;
     private final String address;
     private final int port;
+    private final boolean hostLocal;
 
     /**
      * @param address of this server, as Pods and other machines reach it
+     * @param hostLocal whether only this host and its Pods reach that address
      */
-    LivingServers(KeyValueStore store, String address, int port) {
+    LivingServers(KeyValueStore store, String address, int port, boolean hostLocal) {
         this.store = store;
         this.address = address;
         this.port = port;
+        this.hostLocal = hostLocal;
     }
 
     /** Whether no other server can be there. */
     boolean isAlone() {
-        return address.startsWith("127.") || address.equals("::1");
+        return hostLocal || address.startsWith("127.") || address.equals("::1");
     }
 
     /**

@@ -145,6 +145,7 @@ public final class LoopbackServer implements AutoCloseable {
                 PortRange.NODE_PORTS,
                 "127.0.0.1",
                 http.getAddress().getPort(),
+                false,
                 new ServiceAccountKeys(
                         keys.getPrivate(),
                         keys.getPublic(),

@@ -19,7 +19,7 @@ class LivingServersTest {
             new InMemoryKeyValueStore(((InstantSource) now::get).withZone(ZoneOffset.UTC));
 
     private LivingServers server(String address) {
-        return new LivingServers(store, address, 6443);
+        return new LivingServers(store, address, 6443, false);
     }
 
     private void pass(int seconds) {
@@ -54,6 +54,14 @@ class LivingServersTest {
         second.renew();
         second.leave();
         assertThat(first.renew()).containsExactly("192.0.2.1");
+    }
+
+    @Test
+    void aServerOnThePodBridgeWritesNothing() {
+        var server = new LivingServers(store, "10.244.0.1", 6443, true);
+
+        assertThat(server.renew()).containsExactly("10.244.0.1");
+        assertThat(store.list("/registry/", null, 0, 0).entries()).isEmpty();
     }
 
     @Test

@@ -1,0 +1,240 @@
+package dev.kaptan.network.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+
+/** Real packets: what a node keeps from its Pods and from its neighbours on the LAN. */
+@NeedsNetworks
+@Timeout(300)
+class IsolationTrafficTest {
+
+    private static final String P1 = "10.211.0.11";
+    private static final int HOST_PORT = 8088;
+    private static final Scenario SERVICE = new Scenario(1, "1 ready endpoint, on this node");
+
+    private static Lab lab;
+
+    /** Keeps a mount namespace in which /sys shows the node's interfaces. */
+    private static Process sysfs;
+
+    private RuleKeeper keeper;
+
+    @BeforeAll
+    static void setUp() throws Exception {
+        lab = new Lab();
+        sysfs =
+                new ProcessBuilder(
+                                "ip",
+                                "netns",
+                                "exec",
+                                lab.node.name(),
+                                "sh",
+                                "-c",
+                                "echo; exec cat")
+                        .start();
+        assertThat(sysfs.getInputStream().read()).isNotNegative();
+    }
+
+    @AfterAll
+    static void tearDown() throws Exception {
+        sysfs.destroy();
+        lab.close();
+    }
+
+    /** Sets the node up as the agent does, with a Service and an engine's host port. */
+    private void install(boolean externalTraffic) throws Exception {
+        var settings =
+                new ProxySettings(
+                        "kaptan",
+                        "10.211.0.0/16",
+                        "10.96.0.0/16",
+                        "172.30.2.0/24",
+                        Set.of("node"),
+                        null,
+                        externalTraffic);
+        var bridge =
+                new PodBridge(
+                        Path.of("/proc/" + sysfs.pid() + "/root/sys/class/net"),
+                        Path.of("/proc/sys/net"),
+                        new InterfaceAddresses(),
+                        new LocalHost());
+        keeper = new RuleKeeper(new RuleTable(settings), new LocalHost(), new KernelFlows());
+        keeper.replace(
+                "default/s1",
+                ServiceRules.of(
+                        new ServicePorts(settings, () -> "")
+                                .of(SERVICE.service(), List.of(SERVICE.slice()))));
+        lab.node.call(() -> bridge.prepare(settings.podNetwork()));
+        keeper.replace("/bridges", bridge.claims());
+        write();
+        lab.node.sh(
+                """
+                nft -f - <<END
+                table ip engine {
+                  chain ports { fib daddr type local meta l4proto { tcp, udp } th dport %d dnat to %s:%d; }
+                  chain prerouting { type nat hook prerouting priority -110; jump ports; }
+                  chain output { type nat hook output priority -110; jump ports; }
+                }
+                END
+                """
+                        .formatted(HOST_PORT, P1, Lab.TARGET_PORT));
+    }
+
+    private void write() throws Exception {
+        lab.node.call(() -> {
+            keeper.write();
+            return null;
+        });
+    }
+
+    /** The responses at every kind of address of the cluster, by protocol and address. */
+    private static Map<String, String> responses(Client client) throws Exception {
+        var targets =
+                Map.of(
+                        "node port", Map.entry(Lab.NODE, SERVICE.nodePort()),
+                        "host port", Map.entry(Lab.NODE, HOST_PORT),
+                        "Pod", Map.entry(P1, Lab.TARGET_PORT),
+                        "cluster IP", Map.entry(SERVICE.clusterAddress(), 80),
+                        "load balancer", Map.entry(SERVICE.balancerAddress(), 80),
+                        "external IP", Map.entry(SERVICE.externalAddress(), 80));
+        var pending = new TreeMap<String, Future<String>>();
+        try (var threads = Executors.newCachedThreadPool()) {
+            pending.put(
+                    "tcp bridge",
+                    threads.submit(() -> client.ask("tcp", Lab.BRIDGE, Lab.TARGET_PORT)));
+            for (var protocol : List.of("tcp", "udp")) {
+                targets.forEach((name, target) ->
+                        pending.put(
+                                protocol + " " + name,
+                                threads.submit(() ->
+                                        client.ask(protocol, target.getKey(), target.getValue()))));
+            }
+        }
+        var all = new TreeMap<String, String>();
+        for (var each : pending.entrySet()) {
+            all.put(each.getKey(), each.getValue().get());
+        }
+        return all;
+    }
+
+    @Test
+    void aNeighbourReachesTheClusterOnlyWhereExternalTrafficIsAllowed() throws Exception {
+        var neighbour = new Client(lab.outside, "192.168.77.100");
+        install(true);
+        assertThat(responses(neighbour))
+                .allSatisfy((_, response) -> assertThat(response).matches("[pn]1 .*"));
+
+        install(false);
+
+        assertThat(responses(neighbour.hopeless()))
+                .allSatisfy((_, response) ->
+                        assertThat(response).isIn(Client.TIME_OUT, Client.REFUSED));
+        assertThat(neighbour.ask("tcp", Lab.NODE, Lab.TARGET_PORT))
+                .as("the host's own servers")
+                .startsWith("n1");
+        for (var inside : List.of(lab.node, lab.pod)) {
+            assertThat(responses(new Client(inside, null)))
+                    .allSatisfy((_, response) -> assertThat(response).matches("[pn]1 .*"));
+        }
+    }
+
+    @Test
+    void aNeighbourDoesNotPassAsAPodByItsSourceAddress() throws Exception {
+        lab.outside.sh("ip address add 10.211.0.200/32 dev lan");
+        lab.p1.sh(
+                "nft 'table ip seen { counter spoofed {}; chain input { type filter hook input"
+                        + " priority 0; ip saddr 10.211.0.200 counter name spoofed; }; }'");
+        var neighbour = new Client(lab.outside, "10.211.0.200").hopeless();
+        Callable<String> seen =
+                () ->
+                        lab.p1.call(
+                                () -> new LocalHost().changeRules("list counter ip seen spoofed"));
+        install(false);
+
+        neighbour.ask("udp", P1, Lab.TARGET_PORT);
+
+        assertThat(seen.call()).contains("packets 0 ");
+    }
+
+    @Test
+    void theHostReachesPortsAtLocalhostWithoutRouteLocalnet() throws Exception {
+        lab.node.sh("sysctl -qw net.ipv4.conf.pods.route_localnet=1");
+        install(false);
+
+        assertThat(
+                        lab.node.call(() ->
+                                Files.readString(
+                                        Path.of("/proc/sys/net/ipv4/conf/pods/route_localnet"))))
+                .startsWith("0");
+        var host = new Client(lab.node, null);
+        for (var protocol : List.of("tcp", "udp")) {
+            assertThat(host.ask(protocol, "127.0.0.1", SERVICE.nodePort()))
+                    .isEqualTo("p1 " + Lab.BRIDGE);
+            assertThat(host.ask(protocol, "127.0.0.2", HOST_PORT)).isEqualTo("p1 " + Lab.BRIDGE);
+            assertThat(host.ask(protocol, "127.0.0.1", Lab.TARGET_PORT)).isEqualTo("n1 127.0.0.1");
+        }
+    }
+
+    @Test
+    void podsReachNeitherEachOtherNorTheHostByIpv6() throws Exception {
+        assumeTrue(Ipv6Block.isNeeded(), "needs a kernel with IPv6");
+        lab.node.sh(
+                "nft flush ruleset; sysctl -qw net.ipv6.conf.pods.disable_ipv6=0; ip address add"
+                        + " fe80::1/64 dev pods nodad");
+        lab.p1.sh("ip address add fe80::11/64 dev eth0 nodad");
+        lab.pod.sh("ip address add fe80::99/64 dev eth0 nodad");
+        var pod = new Client(lab.pod, null);
+        var scope =
+                "%"
+                        + Host.run("ip", "-n", lab.pod.name(), "-o", "link", "show", "eth0")
+                                .split(":")[0];
+        assertThat(pod.ask("tcp", "fe80::11" + scope, Lab.TARGET_PORT)).startsWith("p1");
+        assertThat(pod.ask("tcp", "fe80::1" + scope, Lab.TARGET_PORT)).startsWith("n1");
+
+        install(true);
+
+        for (var target : List.of("fe80::11" + scope, "fe80::1" + scope)) {
+            for (var protocol : List.of("tcp", "udp")) {
+                assertThat(pod.hopeless().ask(protocol, target, Lab.TARGET_PORT))
+                        .isIn(Client.TIME_OUT, Client.REFUSED);
+            }
+        }
+        assertThat(new Client(lab.p1, null).ask("tcp", "::1", Lab.TARGET_PORT)).startsWith("p1");
+    }
+
+    @Test
+    void aFirewallReloadIsNoticedAndMasqueradingComesBack() throws Exception {
+        install(false);
+        var losses = new Semaphore(0);
+        try (var server = EchoServer.on(lab.outside, "out", Lab.TARGET_PORT);
+                var probe = lab.node.call(() -> TableProbe.open("kaptan"))) {
+            assertThat(probe.isDropped()).isTrue();
+            probe.start(() -> true, losses::release);
+
+            lab.node.sh("nft flush ruleset");
+            losses.acquire();
+            keeper.invalidate();
+            write();
+
+            assertThat(probe.isDropped()).isTrue();
+            assertThat(new Client(lab.pod, null).ask("tcp", "192.168.77.100", Lab.TARGET_PORT))
+                    .isEqualTo("out " + Lab.NODE);
+        }
+    }
+}
