@@ -93,7 +93,10 @@ final class HostServices implements AutoCloseable {
         var kubeconfig = properties.kubeconfig();
         var view = kubeconfig == null ? null : new WideView(kubeconfig, events.skips());
         var policies =
-                view == null ? null : new NetworkPolicies(informers, view::informers, nodes, clock);
+                view == null
+                        ? null
+                        : new NetworkPolicies(
+                                informers, view::informers, settings, events::warning, clock);
         if (policies == null) {
             LOG.info(
                     "NetworkPolicies are not enforced:"

@@ -347,7 +347,15 @@ class HostNetworkTest {
                 new NetworkPolicies(
                         informers,
                         () -> informers,
-                        Set.of(AgentUnderTest.NODE),
+                        new ProxySettings(
+                                "test",
+                                "198.18.0.0/16",
+                                "10.96.0.0/16",
+                                null,
+                                Set.of(AgentUnderTest.NODE),
+                                null,
+                                true),
+                        (_, _, _) -> {},
                         InstantSource.system());
         Map<String, List<Claim>> claims = new ConcurrentHashMap<>();
         informers

@@ -3,11 +3,17 @@ package dev.kaptan.network.policy;
 import dev.kaptan.network.proxy.Structure;
 
 /**
- * Where forwarded packets are judged, after they were led to the Pod behind a Service. It is there
- * while there are policies. Addresses that it does not know pass: they may be Pods of another
- * cluster on this machine, whose range is the same.
+ * Where packets of Pods are judged, to other Pods and to the host, after they were led to the
+ * endpoint behind a Service. It is there while there are policies. Addresses that it does not know
+ * pass: they may be Pods of another cluster on this machine, whose range is the same.
  */
 record Checkpoint() implements Structure {
+
+    /** Pods with an egress policy that allows the cluster's DNS, each with a protocol. */
+    static final String DNS_CLIENTS = "dns_clients";
+
+    /** Pods with an egress policy that allows anything. The HTTP proxy judges each request. */
+    static final String PROXY_CLIENTS = "proxy_clients";
 
     @Override
     public String name() {
@@ -20,6 +26,8 @@ record Checkpoint() implements Structure {
         table %s {
           map arriving { type ipv4_addr : verdict; }
           map leaving { type ipv4_addr : verdict; }
+          set dns_clients { type ipv4_addr . inet_proto; }
+          set proxy_clients { type ipv4_addr; }
           chain arrive {
             ip daddr vmap @arriving
           }
@@ -33,6 +41,13 @@ record Checkpoint() implements Structure {
             jump leave
             jump arrive
           }
+          chain policies_input {
+            type filter hook input priority filter
+            ct state established,related accept
+            ip daddr . ip protocol . th dport @dns_server ip saddr . ip protocol @dns_clients accept
+            ip daddr . ip protocol . th dport @http_proxies ip saddr @proxy_clients accept
+            jump leave
+          }
         }
         """
                 .formatted(table);
@@ -42,6 +57,9 @@ record Checkpoint() implements Structure {
     public String remove(String table) {
         return """
         delete chain %1$s policies
+        delete chain %1$s policies_input
+        delete set %1$s dns_clients
+        delete set %1$s proxy_clients
         delete chain %1$s arrive
         delete chain %1$s leave
         delete map %1$s arriving

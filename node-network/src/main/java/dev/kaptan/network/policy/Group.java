@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** A set of the table that Pods belong to, shared by all policies that speak of the same Pods. */
 sealed interface Group extends Structure {
@@ -36,36 +38,48 @@ sealed interface Group extends Structure {
     }
 
     /**
-     * Pods that selectors select.
+     * One peer of a rule.
      *
-     * @param namespace of the policy, if it names no others
-     * @param namespaces null if {@code namespace} is given
+     * @param namespaces null for the namespace of the policy
      */
-    record Selected(
-            @Nullable String namespace,
-            @Nullable LabelSelector namespaces,
-            LabelSelector pods,
-            String name)
-            implements Group {
+    record Selector(@Nullable LabelSelector namespaces, LabelSelector pods) {}
 
-        static Selected in(String namespace, LabelSelector pods) {
-            return new Selected(namespace, null, pods, nameOf(namespace + " " + text(pods)));
-        }
+    /**
+     * Pods that at least one of the selectors selects.
+     *
+     * @param home the namespace of the policy
+     */
+    record Selected(String home, List<Selector> selectors, String name) implements Group {
 
-        static Selected across(LabelSelector namespaces, LabelSelector pods) {
+        static Selected of(String home, List<Selector> selectors) {
+            var content = new TreeSet<String>();
+            for (var each : selectors) {
+                var namespaces = each.namespaces();
+                content.add(
+                        (namespaces == null ? home : "/" + text(namespaces))
+                                + "/"
+                                + text(each.pods()));
+            }
             return new Selected(
-                    null, namespaces, pods, nameOf("/" + text(namespaces) + "/" + text(pods)));
+                    home, List.copyOf(selectors), "selected_" + hash(String.join("\n", content)));
         }
 
-        private static String nameOf(String content) {
-            return "selected_" + hash(content);
+        @Override
+        public @Nullable String namespace() {
+            return selectors.stream().allMatch(each -> each.namespaces() == null) ? home : null;
         }
 
         boolean has(PodFacts pod, Map<String, String> namespaceLabels) {
-            return (namespaces == null
-                            ? pod.namespace().equals(namespace)
-                            : Selectors.matches(namespaces, namespaceLabels))
-                    && Selectors.matches(pods, pod.labels());
+            for (var each : selectors) {
+                var namespaces = each.namespaces();
+                if ((namespaces == null
+                                ? pod.namespace().equals(home)
+                                : Selectors.matches(namespaces, namespaceLabels))
+                        && Selectors.matches(each.pods(), pod.labels())) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         @Override
@@ -78,6 +92,17 @@ sealed interface Group extends Structure {
         @Override
         public String create(String table) {
             return "add set %s %s { type ipv4_addr; }\n".formatted(table, name);
+        }
+
+        /** The name stands for the selectors, which are expensive to compare. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Selected selected && selected.name.equals(name);
+        }
+
+        @Override
+        public int hashCode() {
+            return name.hashCode();
         }
 
         private static String text(LabelSelector selector) {
@@ -95,11 +120,19 @@ sealed interface Group extends Structure {
         }
     }
 
-    /** Ports that Pods call by a name, each with the Pod's address. */
-    record Named(String protocol, String port, String name) implements Group {
+    /**
+     * Ports that Pods call by one of the names, each with the Pod's address.
+     *
+     * @param ports as {@link #key} writes them
+     */
+    record Named(Set<String> ports, String name) implements Group {
 
-        static Named of(String protocol, String port) {
-            return new Named(protocol, port, "named_" + hash(protocol + " " + port));
+        static Named of(Set<String> ports) {
+            return new Named(Set.copyOf(ports), "named_" + hash(new TreeSet<>(ports).toString()));
+        }
+
+        static String key(String protocol, String port) {
+            return protocol + " " + port;
         }
 
         @Override
@@ -107,18 +140,34 @@ sealed interface Group extends Structure {
             return null;
         }
 
+        Stream<PodFacts.NamedPort> portsOf(PodFacts pod) {
+            return pod.ports().stream()
+                    .filter(each -> ports.contains(key(each.protocol(), each.name())));
+        }
+
         @Override
         public List<Claim> claims(PodFacts pod, Map<String, String> namespaceLabels) {
-            return pod.ports().stream()
-                    .filter(each -> each.protocol().equals(protocol) && each.name().equals(port))
-                    .map(each -> Element.of(name, pod.address() + " . " + each.number()))
-                    .map(element -> Claim.shared(element, this))
+            return portsOf(pod)
+                    .map(each ->
+                            "%s . %s . %d".formatted(pod.address(), each.protocol(), each.number()))
+                    .map(key -> Claim.shared(Element.of(name, key), this))
                     .toList();
         }
 
         @Override
         public String create(String table) {
-            return "add set %s %s { type ipv4_addr . inet_service; }\n".formatted(table, name);
+            return "add set %s %s { type ipv4_addr . inet_proto . inet_service; }\n"
+                    .formatted(table, name);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Named named && named.name.equals(name);
+        }
+
+        @Override
+        public int hashCode() {
+            return name.hashCode();
         }
     }
 

@@ -5,7 +5,9 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.Informers;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Resource;
+import dev.kaptan.network.complaint.Complaints;
 import dev.kaptan.network.proxy.Claim;
+import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.RuleSource;
 
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -47,6 +49,8 @@ public final class NetworkPolicies implements RuleSource {
 
     private final Supplier<Informers> wide;
     private final Set<String> nodes;
+    private final List<String> dnsAddresses;
+    private final Complaints.Teller warnings;
     private final InstantSource clock;
     private final Informer<NetworkPolicy> policies;
     private final Map<ObjectKey, @Nullable Policy> changedPolicies = new HashMap<>();
@@ -56,19 +60,28 @@ public final class NetworkPolicies implements RuleSource {
     private volatile Runnable wake = () -> {};
 
     /** The proxy's thread alone uses these. */
-    private PolicyBook book = new PolicyBook();
+    private PolicyBook book;
 
     private @Nullable Watches watches;
 
     /**
      * @param wide opens informers that may read the Pods and namespaces of the whole cluster;
      *     called with the first policy
-     * @param nodes that this host has
+     * @param warnings reports policies that are rejected
      */
     public NetworkPolicies(
-            Informers informers, Supplier<Informers> wide, Set<String> nodes, InstantSource clock) {
+            Informers informers,
+            Supplier<Informers> wide,
+            ProxySettings settings,
+            Complaints.Teller warnings,
+            InstantSource clock) {
         this.wide = wide;
-        this.nodes = Set.copyOf(nodes);
+        this.nodes = settings.nodes();
+        var dns = settings.dns();
+        this.dnsAddresses =
+                dns == null ? List.of() : List.of(dns.address(), settings.bridgeAddress());
+        this.book = new PolicyBook(dnsAddresses);
+        this.warnings = warnings;
         this.clock = clock;
         this.policies = informers.of(NetworkPolicy.class);
     }
@@ -80,7 +93,10 @@ public final class NetworkPolicies implements RuleSource {
                 new Handler<>() {
                     @Override
                     public void added(NetworkPolicy policy) {
-                        note(changedPolicies, ObjectKey.of(policy), Policy.of(policy));
+                        note(
+                                changedPolicies,
+                                ObjectKey.of(policy),
+                                Policy.of(policy, reason -> warn(policy, reason)));
                     }
 
                     @Override
@@ -93,6 +109,14 @@ public final class NetworkPolicies implements RuleSource {
                         note(changedPolicies, ObjectKey.of(last), null);
                     }
                 });
+    }
+
+    private void warn(NetworkPolicy policy, String reason) {
+        warnings.warn(
+                policy,
+                "PolicyRejected",
+                "this policy isolates its Pods but allows no traffic: %s; split it into several policies"
+                        .formatted(reason));
     }
 
     private synchronized void note(
@@ -212,7 +236,7 @@ public final class NetworkPolicies implements RuleSource {
             watched.informers().stop(PODS);
             watched.informers().stop(NAMESPACES);
             watches = null;
-            book = new PolicyBook();
+            book = new PolicyBook(dnsAddresses);
         }
         return changes;
     }

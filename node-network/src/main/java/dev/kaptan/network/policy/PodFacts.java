@@ -28,6 +28,9 @@ record PodFacts(
         boolean here,
         List<NamedPort> ports) {
 
+    static final String DNS_NAMESPACE = "kube-system";
+    static final int DNS_PORT = 53;
+
     /**
      * @param protocol in lower case
      */
@@ -60,6 +63,18 @@ record PodFacts(
                 address,
                 spec.getNodeName() != null && nodes.contains(spec.getNodeName()),
                 ports(spec.getContainers(), spec.getInitContainers()));
+    }
+
+    /** The host's DNS server as the CoreDNS Pod that policies are written for. */
+    static PodFacts ofHostDns(String address) {
+        return new PodFacts(
+                DNS_NAMESPACE,
+                Map.of("k8s-app", "kube-dns"),
+                address,
+                false,
+                List.of(
+                        new NamedPort("udp", "dns", DNS_PORT),
+                        new NamedPort("tcp", "dns-tcp", DNS_PORT)));
     }
 
     private static List<NamedPort> ports(List<Container> mains, List<Container> inits) {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElseGet;
 import dev.kaptan.client.meta.Selectors;
 import dev.kaptan.network.policy.Allowance.Peer;
 import dev.kaptan.network.policy.Allowance.Port;
+import dev.kaptan.network.policy.RangeSet.Range;
 import dev.kaptan.network.proxy.Addresses;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -16,10 +17,14 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -31,74 +36,141 @@ import java.util.stream.Stream;
 record Policy(String namespace, LabelSelector pods, Map<Way, List<Allowance>> allowed) {
 
     private static final LabelSelector ALL = new LabelSelector();
+    private static final Range ALL_PORTS = new Range(0, 65_535);
 
     Policy {
         allowed = Map.copyOf(allowed);
     }
 
+    private record Rule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {}
+
     /**
-     * @throws IllegalArgumentException for a selector that cannot be understood
+     * A policy whose rules are too large or cannot be understood isolates its Pods and allows
+     * nothing.
+     *
+     * @param rejected gets the reason in that case
+     * @throws IllegalArgumentException if the selector of its own Pods cannot be understood
      */
-    static Policy of(NetworkPolicy policy) {
+    static Policy of(NetworkPolicy policy, Consumer<String> rejected) {
         var namespace = policy.getMetadata().getNamespace();
         var spec = requireNonNullElseGet(policy.getSpec(), NetworkPolicySpec::new);
+        var pods = checked(spec.getPodSelector());
+        var rules = rules(spec);
         var allowed = new EnumMap<Way, List<Allowance>>(Way.class);
+        try {
+            requireSmall(rules.values().stream().flatMap(List::stream).toList());
+            rules.forEach((way, some) ->
+                    allowed.put(
+                            way, some.stream().map(rule -> allowance(namespace, rule)).toList()));
+            var whole = new Policy(namespace, pods, allowed);
+            PolicyLimits.require(
+                    whole.groups().distinct().count(),
+                    PolicyLimits.MAX_POD_SETS,
+                    "different lists of selectors or named ports");
+            return whole;
+        } catch (IllegalArgumentException e) {
+            rejected.accept(String.valueOf(e.getMessage()));
+            rules.keySet().forEach(way -> allowed.put(way, List.of()));
+            return new Policy(namespace, pods, allowed);
+        }
+    }
+
+    /** By the ways that the policy closes. */
+    private static Map<Way, List<Rule>> rules(NetworkPolicySpec spec) {
+        var rules = new EnumMap<Way, List<Rule>>(Way.class);
         var types = requireNonNullElse(spec.getPolicyTypes(), List.<String>of());
         if (types.isEmpty() || types.contains("Ingress")) {
-            allowed.put(
+            rules.put(
                     Way.ARRIVING,
                     spec.getIngress().stream()
-                            .flatMap(rule -> rule(namespace, rule.getFrom(), rule.getPorts()))
+                            .map(rule -> new Rule(rule.getFrom(), rule.getPorts()))
                             .toList());
         }
         if (types.isEmpty() ? !spec.getEgress().isEmpty() : types.contains("Egress")) {
-            allowed.put(
+            rules.put(
                     Way.LEAVING,
                     spec.getEgress().stream()
-                            .flatMap(rule -> rule(namespace, rule.getTo(), rule.getPorts()))
+                            .map(rule -> new Rule(rule.getTo(), rule.getPorts()))
                             .toList());
         }
-        return new Policy(namespace, checked(spec.getPodSelector()), allowed);
+        return rules;
     }
 
-    private static Stream<Allowance> rule(
-            String namespace, List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {
-        var all = ports.stream().map(Policy::port).toList();
-        return peers.isEmpty()
-                ? Stream.of(new Allowance(new Peer.Anybody(), all))
-                : peers.stream()
-                        .flatMap(peer -> peer(namespace, peer))
-                        .map(peer -> new Allowance(peer, all));
+    private static void requireSmall(List<Rule> rules) {
+        PolicyLimits.require(rules.size(), PolicyLimits.MAX_RULES, "rules");
+        PolicyLimits.require(
+                rules.stream()
+                        .mapToLong(rule -> PolicyLimits.entries(rule.peers(), rule.ports()))
+                        .sum(),
+                PolicyLimits.MAX_ENTRIES,
+                "peers, ports and selector terms");
+    }
+
+    private static Allowance allowance(String namespace, Rule rule) {
+        return new Allowance(
+                rule.peers().isEmpty()
+                        ? List.of(new Peer.Anybody())
+                        : peers(namespace, rule.peers()),
+                ports(rule.ports()));
+    }
+
+    private static List<Peer> peers(String namespace, List<NetworkPolicyPeer> peers) {
+        var ranges = new ArrayList<Range>();
+        var selectors = new ArrayList<Group.Selector>();
+        for (var peer : peers) {
+            var block = peer.getIpBlock();
+            var namespaces = peer.getNamespaceSelector();
+            if (block == null) {
+                selectors.add(
+                        new Group.Selector(
+                                namespaces == null ? null : checked(namespaces),
+                                checked(peer.getPodSelector())));
+            } else {
+                ranges(List.of(block.getCidr()))
+                        .forEach(range -> ranges.addAll(range.without(ranges(block.getExcept()))));
+            }
+        }
+        var merged = new ArrayList<Peer>();
+        if (!selectors.isEmpty()) {
+            merged.add(new Peer.Pods(Group.Selected.of(namespace, selectors)));
+        }
+        if (!ranges.isEmpty()) {
+            merged.add(new Peer.Blocks(RangeSet.ofAddresses(ranges)));
+        }
+        return merged;
     }
 
     /** Blocks of IPv6 have none of the Pods' packets. */
-    private static Stream<Peer> peer(String namespace, NetworkPolicyPeer peer) {
-        var block = peer.getIpBlock();
-        if (block != null) {
-            var except = Addresses.disjoint(block.getExcept());
-            return Addresses.disjoint(List.of(block.getCidr())).stream()
-                    .map(range -> new Peer.Block(range, except));
-        }
-        var pods = checked(peer.getPodSelector());
-        var namespaces = peer.getNamespaceSelector();
-        return Stream.of(
-                new Peer.Pods(
-                        namespaces == null
-                                ? Group.Selected.in(namespace, pods)
-                                : Group.Selected.across(checked(namespaces), pods)));
+    private static List<Range> ranges(List<String> cidrs) {
+        return Addresses.disjoint(cidrs).stream().map(Range::of).toList();
     }
 
-    private static Port port(NetworkPolicyPort port) {
-        var protocol = requireNonNullElse(port.getProtocol(), "TCP").toLowerCase(Locale.ROOT);
-        var wanted = port.getPort();
-        if (wanted == null) {
-            return new Port.Every(protocol);
+    private static List<Port> ports(List<NetworkPolicyPort> ports) {
+        var numbers = new TreeMap<String, List<Range>>();
+        var names = new HashSet<String>();
+        for (var port : ports) {
+            var protocol = requireNonNullElse(port.getProtocol(), "TCP").toLowerCase(Locale.ROOT);
+            var wanted = port.getPort();
+            if (wanted != null && wanted.getStrVal() != null) {
+                names.add(Group.Named.key(protocol, wanted.getStrVal()));
+            } else {
+                numbers.computeIfAbsent(protocol, _ -> new ArrayList<>())
+                        .add(
+                                wanted == null
+                                        ? ALL_PORTS
+                                        : new Range(
+                                                wanted.getIntVal(),
+                                                requireNonNullElse(
+                                                        port.getEndPort(), wanted.getIntVal())));
+            }
         }
-        if (wanted.getStrVal() != null) {
-            return new Port.Named(Group.Named.of(protocol, wanted.getStrVal()));
+        var merged = new ArrayList<Port>();
+        numbers.forEach((protocol, ranges) ->
+                merged.add(new Port.Numbers(protocol, RangeSet.ofPorts(ranges))));
+        if (!names.isEmpty()) {
+            merged.add(new Port.Named(Group.Named.of(names)));
         }
-        int first = wanted.getIntVal();
-        return new Port.Range(protocol, first, requireNonNullElse(port.getEndPort(), first));
+        return merged;
     }
 
     /** Selectors are tried here, so that a strange one harms its own policy alone. */
@@ -117,8 +189,6 @@ record Policy(String namespace, LabelSelector pods, Map<Way, List<Allowance>> al
     }
 
     Stream<Group> groups() {
-        return allowed.values().stream()
-                .flatMap(List::stream)
-                .flatMap(allowance -> allowance.groups().stream());
+        return allowed.values().stream().flatMap(List::stream).flatMap(Allowance::groups);
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Plans the table's part for policies, and plans only what a change touches: a Pod costs by the
@@ -27,6 +28,7 @@ final class PolicyBook {
     private static final Checkpoint CHECKPOINT = new Checkpoint();
 
     private final Map<String, Map<ObjectKey, PodFacts>> pods = new HashMap<>();
+    private final List<PodFacts> dnsServers;
     private final Map<String, PodFacts> byAddress = new HashMap<>();
     private final Map<String, Map<String, String>> namespaces = new HashMap<>();
 
@@ -37,7 +39,17 @@ final class PolicyBook {
     private final Map<String, Set<Group>> groupsOfOne = new HashMap<>();
     private final Set<Group> groupsOfMany = new HashSet<>();
 
+    /** The owners that {@link #join} has given claims: most Pods belong to few groups. */
+    private final Set<String> members = new HashSet<>();
+
     private Map<String, List<Claim>> changes = new HashMap<>();
+
+    /**
+     * @param dnsAddresses at which the host's DNS server appears in an {@code ipBlock}
+     */
+    PolicyBook(List<String> dnsAddresses) {
+        this.dnsServers = dnsAddresses.stream().map(PodFacts::ofHostDns).toList();
+    }
 
     /** What changed since the last call. */
     Map<String, List<Claim>> changes() {
@@ -55,6 +67,9 @@ final class PolicyBook {
         var before = labels == null ? namespaces.remove(name) : namespaces.put(name, labels);
         if (!(labels == null ? Map.of() : labels).equals(before == null ? Map.of() : before)) {
             podsOf(name).forEach((key, pod) -> groupsOfMany.forEach(each -> join(each, key, pod)));
+            if (name.equals(PodFacts.DNS_NAMESPACE)) {
+                pods.values().forEach(some -> some.forEach(this::judge));
+            }
         }
     }
 
@@ -155,11 +170,18 @@ final class PolicyBook {
     }
 
     private void join(Group group, ObjectKey key, @Nullable PodFacts pod) {
-        changes.put(
-                group.name() + " " + key,
-                pod == null
-                        ? List.of()
-                        : group.claims(pod, namespaces.getOrDefault(pod.namespace(), Map.of())));
+        var owner = group.name() + " " + key;
+        var claims = pod == null ? List.<Claim>of() : group.claims(pod, labelsOf(pod));
+        if (!claims.isEmpty()) {
+            members.add(owner);
+            changes.put(owner, claims);
+        } else if (members.remove(owner)) {
+            changes.put(owner, claims);
+        }
+    }
+
+    private Map<String, String> labelsOf(@Nullable PodFacts pod) {
+        return pod == null ? Map.of() : namespaces.getOrDefault(pod.namespace(), Map.of());
     }
 
     /** A Pod has a place on each way that a policy closes. */
@@ -176,7 +198,7 @@ final class PolicyBook {
         changes.put("pod " + key, claims);
     }
 
-    private static Claim judge(Way way, PodFacts pod, List<Policy> closing) {
+    private Claim judge(Way way, PodFacts pod, List<Policy> closing) {
         var allowed =
                 closing.stream()
                         .flatMap(policy -> policy.allowed().getOrDefault(way, List.of()).stream())
@@ -185,9 +207,34 @@ final class PolicyBook {
         var needed = new HashSet<Structure>();
         needed.add(CHECKPOINT);
         needed.add(verdicts);
-        allowed.forEach(allowance -> needed.addAll(allowance.groups()));
-        var goesTo = new Element(way.map(), pod.address(), "goto " + verdicts.name());
-        return new Claim(way.map() + " " + pod.address(), List.of(goesTo), needed);
+        allowed.stream().flatMap(Allowance::structures).forEach(needed::add);
+        var elements = new ArrayList<Element>();
+        elements.add(new Element(way.map(), pod.address(), "goto " + verdicts.name()));
+        if (way == Way.LEAVING) {
+            elements.addAll(hostServers(pod, allowed));
+        }
+        return new Claim(way.map() + " " + pod.address(), elements, needed);
+    }
+
+    /** Which of the servers that the host runs in place of Pods a client may connect to. */
+    private List<Element> hostServers(PodFacts client, List<Allowance> egress) {
+        var elements = new ArrayList<Element>();
+        for (var protocol : List.of("udp", "tcp")) {
+            if (dnsServers.stream()
+                    .anyMatch(dns ->
+                            egress.stream()
+                                    .anyMatch(each ->
+                                            each.hasPort(dns, protocol, PodFacts.DNS_PORT)
+                                                    && each.hasPeer(
+                                                            dns.address(), dns, labelsOf(dns))))) {
+                elements.add(
+                        Element.of(Checkpoint.DNS_CLIENTS, client.address() + " . " + protocol));
+            }
+        }
+        if (!egress.isEmpty()) {
+            elements.add(Element.of(Checkpoint.PROXY_CLIENTS, client.address()));
+        }
+        return elements;
     }
 
     private List<Policy> closing(Way way, PodFacts pod) {
@@ -201,23 +248,32 @@ final class PolicyBook {
     }
 
     /**
-     * Whether policies let a connection arrive that a proxy opens for somebody. Addresses that are
-     * no Pod's have no policies.
+     * Whether policies allow a TCP connection that a proxy opens for a client, as if the client had
+     * opened it itself. Addresses that are no Pod's have no policies.
      */
     boolean lets(String client, String server, int port) {
-        var pod = byAddress.get(server);
-        if (pod == null || client.equals(server)) {
-            return true;
-        }
-        var closing = closing(Way.ARRIVING, pod);
         var from = byAddress.get(client);
-        var labels = from == null ? null : namespaces.get(from.namespace());
+        var to = byAddress.get(server);
+        return client.equals(server)
+                || (allows(
+                                Way.LEAVING,
+                                from,
+                                each ->
+                                        each.hasPort(to, "tcp", port)
+                                                && each.hasPeer(server, to, labelsOf(to)))
+                        && allows(
+                                Way.ARRIVING,
+                                to,
+                                each ->
+                                        each.hasPort(to, "tcp", port)
+                                                && each.hasPeer(client, from, labelsOf(from))));
+    }
+
+    private boolean allows(Way way, @Nullable PodFacts pod, Predicate<Allowance> matches) {
+        var closing = pod == null ? List.<Policy>of() : closing(way, pod);
         return closing.isEmpty()
                 || closing.stream()
-                        .flatMap(each ->
-                                each.allowed().getOrDefault(Way.ARRIVING, List.of()).stream())
-                        .anyMatch(each ->
-                                each.hasPeer(client, from, labels == null ? Map.of() : labels)
-                                        && each.hasPort(pod, port));
+                        .flatMap(each -> each.allowed().getOrDefault(way, List.of()).stream())
+                        .anyMatch(matches);
     }
 }

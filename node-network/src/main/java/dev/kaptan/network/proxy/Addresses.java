@@ -116,11 +116,13 @@ public final class Addresses {
                         .map(String::strip)
                         .filter(range -> PADDED_RANGE.matcher(range).matches())
                         .map(Range::parse)
-                        .sorted(Comparator.comparingInt(Range::prefix))
+                        .sorted(
+                                Comparator.comparingLong(Range::first)
+                                        .thenComparingInt(Range::prefix))
                         .toList();
         var kept = new ArrayList<Range>();
         for (var range : sorted) {
-            if (kept.stream().noneMatch(wider -> wider.contains(range))) {
+            if (kept.isEmpty() || !kept.getLast().contains(range)) {
                 kept.add(range);
             }
         }

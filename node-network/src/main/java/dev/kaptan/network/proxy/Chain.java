@@ -18,6 +18,8 @@ record Chain(Purpose purpose, Side side, int slots, int affinity) implements Rul
     enum Purpose {
         /** A Service's own address: only Pods keep their address. */
         CLUSTER,
+        /** The same under {@code internalTrafficPolicy: Local}. */
+        CLUSTER_LOCAL,
         /** An address for the world outside: every sender is masqueraded. */
         EXTERNAL,
         /** The same under {@code externalTrafficPolicy: Local}, which binds outsiders alone. */
@@ -58,6 +60,13 @@ record Chain(Purpose purpose, Side side, int slots, int affinity) implements Rul
     /** Marks packets to be masqueraded on their way out; kube-proxy uses 0x4000 for that. */
     static final String MARK = "meta mark set meta mark or 0x1000";
 
+    /** The map from an external address, with protocol and port, to the Service's own address. */
+    static final String ALIASES = "aliases";
+
+    /** Makes the following lookups find the endpoints that all addresses of a Service share. */
+    private static final String TO_CLUSTER_ADDRESS =
+            "ip daddr set %s map @%s".formatted(Side.ADDRESS.key(), ALIASES);
+
     @Override
     public String name() {
         return side.set("%s_%d%s")
@@ -78,7 +87,7 @@ record Chain(Purpose purpose, Side side, int slots, int affinity) implements Rul
     }
 
     private boolean isLocal() {
-        return purpose == Purpose.OUTSIDE;
+        return purpose == Purpose.OUTSIDE || purpose == Purpose.CLUSTER_LOCAL;
     }
 
     /** The map that has the endpoint of each slot; each protocol has its own. */
@@ -89,8 +98,20 @@ record Chain(Purpose purpose, Side side, int slots, int affinity) implements Rul
 
     @Override
     public List<String> rules() {
+        return isAlias() ? rules(TO_CLUSTER_ADDRESS, choice()) : choice();
+    }
+
+    /**
+     * Whether its packets go to a further address of a Service, which has no endpoints of its own.
+     */
+    boolean isAlias() {
+        return side == Side.ADDRESS
+                && (purpose == Purpose.EXTERNAL || purpose == Purpose.PRESERVING);
+    }
+
+    private List<String> choice() {
         return switch (purpose) {
-            case CLUSTER -> rules("ip saddr != @pods " + MARK, choose(""));
+            case CLUSTER, CLUSTER_LOCAL -> rules("ip saddr != @pods " + MARK, choose(""));
             case EXTERNAL -> rules(MARK, choose(""));
             case PRESERVING ->
                     Stream.of(

@@ -15,6 +15,10 @@ import java.util.stream.Stream;
 record Endpoint(
         String address, int port, boolean ready, boolean draining, boolean local, boolean near) {
 
+    Endpoint at(int otherPort) {
+        return new Endpoint(address, otherPort, ready, draining, local, near);
+    }
+
     /** Address and port as nftables writes them. */
     String target() {
         return address + " . " + port;

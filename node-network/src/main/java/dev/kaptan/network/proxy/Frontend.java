@@ -29,7 +29,24 @@ final class Frontend {
     }
 
     static Claim ofCluster(String address, ServicePort port) {
-        return at(address, port).lead(Purpose.CLUSTER);
+        var frontend = at(address, port);
+        frontend.shareEndpoints();
+        return frontend.lead(port.internalLocal() ? Purpose.CLUSTER_LOCAL : Purpose.CLUSTER);
+    }
+
+    /** Holds the endpoints for all external addresses of the port, once. */
+    private void shareEndpoints() {
+        var anywhere = port.usable();
+        if (anywhere.isEmpty()
+                || (port.externalAddresses().isEmpty() && port.balancerAddresses().isEmpty())) {
+            return;
+        }
+        if (port.internalLocal()) {
+            fill(new Chain(Purpose.CLUSTER, side, anywhere.size(), port.affinity()), anywhere);
+        }
+        if (port.externalLocal()) {
+            lead("outside", Purpose.OUTSIDE, port.usableHere());
+        }
     }
 
     static Claim ofExternal(String address, ServicePort port) {
@@ -61,15 +78,15 @@ final class Frontend {
 
     private Claim lead(Purpose purpose) {
         var anywhere = port.usable();
-        var here = port.usableHere();
+
         if (anywhere.isEmpty()) {
             elements.add(Element.of(side.set("refused"), key));
-        } else if (purpose == Purpose.CLUSTER && port.internalLocal()) {
-            lead("services", purpose, here);
+        } else if (purpose == Purpose.CLUSTER_LOCAL) {
+            lead("services", purpose, port.usableHere());
         } else {
             lead("services", purpose, anywhere);
-            if (purpose == Purpose.PRESERVING) {
-                lead("outside", Purpose.OUTSIDE, here);
+            if (purpose == Purpose.PRESERVING && side == Side.NODE_PORT) {
+                lead("outside", Purpose.OUTSIDE, port.usableHere());
             }
         }
         return new Claim(side.set(key), elements, chains);
@@ -85,6 +102,18 @@ final class Frontend {
         chains.add(chain);
         elements.add(new Element(side.set(map), key, "goto " + chain.name()));
         if (port.affinity() > 0) {
+            chains.add(chain.sticky());
+        }
+        if (chain.isAlias()) {
+            elements.add(new Element(Chain.ALIASES, key, port.clusterAddresses().getFirst()));
+        } else {
+            fill(chain, endpoints);
+        }
+    }
+
+    /** Adds the endpoints to the maps that the chain reads. */
+    private void fill(Chain chain, List<Endpoint> endpoints) {
+        if (port.affinity() > 0) {
             stick(chain.sticky(), endpoints);
             return;
         }
@@ -96,7 +125,6 @@ final class Frontend {
     }
 
     private void stick(StickyChain chain, List<Endpoint> endpoints) {
-        chains.add(chain);
         elements.add(
                 new Element(
                         StickyChain.ports(side),

@@ -95,9 +95,14 @@ record Hooks(ProxySettings settings) {
             ip daddr { %s } drop
             """;
 
+    /**
+     * The first rule undoes {@link Chain#ALIASES} where the endpoint is the external address
+     * itself, so that the kernel translates nothing.
+     */
     private static final String FILTER =
             """
             chain remember {
+              ct status and dnat == 0 ip daddr @cluster_addresses ip daddr set ct original ip daddr
               meta l4proto udp ct state new ct status dnat ct mark set ip daddr map @flows
               udp dport 30000-32767 ct state new ct status and dnat == 0 ct mark 0 fib daddr type local ct mark set 0xffffffff
             }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A server of this host that stands in for the endpoints of a Service that has none.
+ * An HTTP proxy of this host that stands in for the endpoints of a Service that has none.
  *
  * @param ports of the host's address on the Pod bridge, by the Service's ports
  * @param addresses of this host at which the Service answers as well
@@ -16,5 +16,14 @@ public record HostServer(Map<Integer, Integer> ports, List<String> addresses) {
     public HostServer {
         ports = Map.copyOf(ports);
         addresses = List.copyOf(addresses);
+    }
+
+    /** Marks its ports as those of a proxy that enforces NetworkPolicies itself. */
+    List<Claim> claims(String bridgeAddress) {
+        return ports.values().stream()
+                .map(port ->
+                        Claim.shared(
+                                Element.of("http_proxies", bridgeAddress + " . tcp . " + port)))
+                .toList();
     }
 }

@@ -24,6 +24,7 @@ final class Refusals {
     private final Complaints complaints;
     private final BiFunction<String, String, @Nullable Service> services;
     private final Map<ObjectKey, List<String>> foreign = new HashMap<>();
+    private final Map<ObjectKey, List<String>> oversized = new HashMap<>();
     private final Map<String, Integer> told = new HashMap<>();
 
     /**
@@ -46,10 +47,27 @@ final class Refusals {
     }
 
     /**
+     * @param warnings about the {@link ServiceLimits} that the Service exceeds
+     */
+    void exceeds(ObjectKey service, List<String> warnings) {
+        if (warnings.isEmpty()) {
+            oversized.remove(service);
+        } else {
+            oversized.put(service, warnings);
+        }
+    }
+
+    /**
      * @param listening what programs of this machine have, as {@link MachinePorts#read} says
      */
     void tell(RuleBook rules, Set<String> listening) {
         told.clear();
+        oversized.forEach((key, warnings) -> {
+            var service = services.apply(key.requiredNamespace(), key.name());
+            if (service != null) {
+                warnings.forEach(message -> complaints.add(service, "ServiceTooLarge", message));
+            }
+        });
         foreign.forEach((service, addresses) ->
                 addresses.forEach(address ->
                         tell(

@@ -128,6 +128,12 @@ final class RuleBook {
                 : all.firstKey().owner();
     }
 
+    /** The elements of the claim that has a thing; none if nobody claims it. */
+    List<Element> elementsOf(String id) {
+        var all = claimants.get(id);
+        return all == null ? List.of() : all.firstEntry().getValue().elements();
+    }
+
     private static List<Element> elements(@Nullable Claim claim) {
         return claim == null ? List.of() : claim.elements();
     }

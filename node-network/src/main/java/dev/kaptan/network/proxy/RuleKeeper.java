@@ -65,7 +65,7 @@ final class RuleKeeper {
     }
 
     private void forgetFlows(Transaction change) throws IOException, InterruptedException {
-        var abandoned = change.abandoned();
+        var abandoned = change.abandoned(book::elementsOf);
         if (!abandoned.isEmpty()) {
             flows.forget(abandoned.stream().map(Addresses::number).toList());
         }

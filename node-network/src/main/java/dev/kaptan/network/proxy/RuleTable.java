@@ -113,12 +113,28 @@ final class RuleTable {
     }
 
     private String empty() {
-        return "table ip "
-                + settings.table()
-                + " {\n"
-                + sets()
-                + new Hooks(settings).text()
-                + "}\n";
+        var text =
+                new StringBuilder(
+                        "table ip "
+                                + settings.table()
+                                + " {\n"
+                                + sets()
+                                + new Hooks(settings).text()
+                                + "}\n");
+        var dns = settings.dns();
+        if (dns != null) {
+            elements(
+                    text,
+                    "add",
+                    Stream.of("udp", "tcp")
+                            .map(protocol ->
+                                    "%s . %s . %d"
+                                            .formatted(
+                                                    settings.bridgeAddress(), protocol, dns.port()))
+                            .map(key -> Element.of("dns_server", key))
+                            .toList());
+        }
+        return text.toString();
     }
 
     private String sets() {
@@ -127,6 +143,9 @@ final class RuleTable {
         set service_network { type ipv4_addr; flags interval; elements = { %s }; }
         set cluster_addresses { type ipv4_addr; }
         set listening { type ipv4_addr . inet_proto . inet_service; }
+        set dns_server { type ipv4_addr . inet_proto . inet_service; }
+        set http_proxies { type ipv4_addr . inet_proto . inet_service; }
+        map aliases { type ipv4_addr . inet_proto . inet_service : ipv4_addr; }
         set hairpin { type ipv4_addr . ipv4_addr; }
         set guarded { type ipv4_addr . inet_proto . inet_service; }
         set allowed { type ipv4_addr . inet_proto . inet_service . ipv4_addr; flags interval; }

@@ -15,6 +15,7 @@ import java.util.List;
  * @param externalLocal {@code externalTrafficPolicy: Local}
  * @param affinity seconds for which a client keeps its endpoint after its last connection ({@code
  *     sessionAffinity: ClientIP}); 0 if it does not
+ * @param usable those of the endpoints that get connections from anywhere in the cluster
  */
 record ServicePort(
         String protocol,
@@ -27,7 +28,8 @@ record ServicePort(
         boolean internalLocal,
         boolean externalLocal,
         int affinity,
-        List<Endpoint> endpoints) {
+        List<Endpoint> endpoints,
+        List<Endpoint> usable) {
 
     ServicePort {
         clusterAddresses = List.copyOf(clusterAddresses);
@@ -35,12 +37,7 @@ record ServicePort(
         balancerAddresses = List.copyOf(balancerAddresses);
         sourceRanges = List.copyOf(sourceRanges);
         endpoints = List.copyOf(endpoints);
-    }
-
-    /** Those that get connections from anywhere in the cluster. */
-    List<Endpoint> usable() {
-        return Endpoint.usable(
-                endpoints.stream().filter(endpoint -> endpoint.near() || !endpoint.ready()));
+        usable = List.copyOf(usable);
     }
 
     /** Those on this host that get connections under a policy {@code Local}. */

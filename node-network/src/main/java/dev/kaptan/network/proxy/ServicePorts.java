@@ -7,20 +7,18 @@ import dev.kaptan.client.cache.ObjectKey;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointConditions;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -71,43 +69,89 @@ final class ServicePorts {
         }
     }
 
-    /** Empty for Services without an address of their own (headless, ExternalName). */
-    List<ServicePort> of(Service service, Collection<EndpointSlice> slices) {
+    /**
+     * Empty for Services without an address of their own (headless, ExternalName).
+     *
+     * @param warnings gets a message for each of the {@link ServiceLimits} that the Service exceeds
+     */
+    List<ServicePort> of(
+            Service service, Collection<EndpointSlice> slices, Consumer<String> warnings) {
         var spec = service.getSpec();
         var addresses = addresses(spec.getClusterIPs(), spec.getClusterIP());
         var labels = service.getMetadata().getLabels();
         if (addresses.isEmpty() || (labels != null && labels.containsKey(OTHER_PROXY))) {
             return List.of();
         }
-        var server = hostServers.getOrDefault(ObjectKey.of(service), HostServer.NONE);
-        var outside =
-                Stream.concat(
-                                external.free(addresses(spec.getExternalIPs(), null)).stream(),
-                                server.addresses().stream())
-                        .toList();
-        return spec.getPorts().stream()
-                .map(port ->
-                        new ServicePort(
-                                protocol(port.getProtocol()),
-                                port.getPort(),
-                                requireNonNullElse(port.getNodePort(), 0),
-                                addresses,
-                                outside,
-                                balancer(service),
-                                requireNonNullElse(spec.getLoadBalancerSourceRanges(), List.of()),
-                                LOCAL.equals(spec.getInternalTrafficPolicy()),
-                                LOCAL.equals(spec.getExternalTrafficPolicy()),
-                                affinity(spec),
-                                orHostServer(
-                                        endpoints(
-                                                port.getName(),
-                                                protocol(port.getProtocol()),
-                                                slices,
-                                                ObjectKey.of(service).equals(SERVERS)),
-                                        port.getPort(),
-                                        addresses,
-                                        server)))
-                .toList();
+        var server = server(ObjectKey.of(service));
+        var limits = new ServiceLimits(spec.getPorts().size());
+        var outside = outside(service, server, limits, warnings);
+        var endpoints =
+                new ServiceEndpoints(
+                        slices,
+                        topology,
+                        ObjectKey.of(service).equals(SERVERS) ? _ -> true : Addresses::isOrdinary);
+        var truncated = new AtomicBoolean();
+        var ports = new ArrayList<ServicePort>();
+        for (var port : spec.getPorts()) {
+            var own =
+                    endpoints.of(
+                            port.getName(),
+                            port.getProtocol(),
+                            limits.endpointsPerPort(),
+                            () -> truncated.set(true));
+            var all = orHostServer(own, port.getPort(), addresses, server);
+            ports.add(
+                    new ServicePort(
+                            ServiceEndpoints.protocol(port.getProtocol()),
+                            port.getPort(),
+                            requireNonNullElse(port.getNodePort(), 0),
+                            addresses,
+                            outside.external(),
+                            outside.balancers(),
+                            outside.sourceRanges(),
+                            LOCAL.equals(spec.getInternalTrafficPolicy()),
+                            LOCAL.equals(spec.getExternalTrafficPolicy()),
+                            affinity(spec),
+                            all,
+                            Endpoint.usable(
+                                    all.stream().filter(each -> each.near() || !each.ready()))));
+        }
+        if (truncated.get()) {
+            warnings.accept(limits.tooManyEndpoints());
+        }
+        return ports;
+    }
+
+    /** The addresses that a Service has beside its own. */
+    private record Outside(
+            List<String> external, List<String> balancers, List<String> sourceRanges) {}
+
+    /** An address of a load balancer is served with all of its source ranges or not at all. */
+    private Outside outside(
+            Service service, HostServer server, ServiceLimits limits, Consumer<String> warnings) {
+        var spec = service.getSpec();
+        var ranges =
+                List.copyOf(
+                        requireNonNullElse(spec.getLoadBalancerSourceRanges(), List.<String>of()));
+        var allBalancers = balancer(service);
+        var allExternal = external.free(addresses(spec.getExternalIPs(), null));
+        int each = 1 + ranges.size();
+        int balancers = Math.min(allBalancers.size(), limits.addressesPerPort() / each);
+        int others = Math.min(allExternal.size(), limits.addressesPerPort() - balancers * each);
+        int wanted = allBalancers.size() + allExternal.size();
+        if (balancers + others < wanted) {
+            warnings.accept(limits.tooManyAddresses(balancers + others, wanted));
+        }
+        return new Outside(
+                Stream.concat(allExternal.stream().limit(others), server.addresses().stream())
+                        .toList(),
+                allBalancers.subList(0, balancers),
+                ranges);
+    }
+
+    /** The server of this host that stands in for the endpoints of a Service. */
+    HostServer server(ObjectKey service) {
+        return hostServers.getOrDefault(service, HostServer.NONE);
     }
 
     private List<Endpoint> orHostServer(
@@ -158,57 +202,5 @@ final class ServicePorts {
 
     private static boolean isBalanced(ServiceSpec spec) {
         return "LoadBalancer".equals(spec.getType());
-    }
-
-    private static String protocol(@Nullable String name) {
-        return name == null ? "tcp" : name.toLowerCase(Locale.ROOT);
-    }
-
-    private List<Endpoint> endpoints(
-            @Nullable String name,
-            String protocol,
-            Collection<EndpointSlice> slices,
-            boolean anywhere) {
-        var near =
-                topology.near(
-                        slices.stream().flatMap(slice -> slice.getEndpoints().stream()).toList());
-        return slices.stream()
-                .filter(slice -> "IPv4".equals(slice.getAddressType()))
-                .flatMap(slice ->
-                        slice.getPorts().stream()
-                                .filter(port -> isCalled(port, name, protocol))
-                                .flatMap(port -> endpoints(slice, port, near)))
-                .filter(endpoint -> anywhere || Addresses.isOrdinary(endpoint.address()))
-                .distinct()
-                .sorted(Comparator.comparing(Endpoint::target)) // so that they keep their slots
-                .toList();
-    }
-
-    private static boolean isCalled(EndpointPort port, @Nullable String name, String protocol) {
-        return port.getPort() != null
-                && requireNonNullElse(port.getName(), "").equals(requireNonNullElse(name, ""))
-                && protocol(port.getProtocol()).equals(protocol);
-    }
-
-    private Stream<Endpoint> endpoints(
-            EndpointSlice slice,
-            EndpointPort port,
-            Predicate<io.fabric8.kubernetes.api.model.discovery.v1.Endpoint> near) {
-        return slice.getEndpoints().stream()
-                .filter(endpoint -> Addresses.isAddress(endpoint.getAddresses().getFirst()))
-                .map(endpoint -> {
-                    var conditions =
-                            requireNonNullElse(endpoint.getConditions(), new EndpointConditions());
-                    boolean ready = !Boolean.FALSE.equals(conditions.getReady());
-                    boolean serving = requireNonNullElse(conditions.getServing(), ready);
-                    return new Endpoint(
-                            endpoint.getAddresses().getFirst(),
-                            port.getPort(),
-                            ready,
-                            serving && Boolean.TRUE.equals(conditions.getTerminating()),
-                            endpoint.getNodeName() != null
-                                    && settings.nodes().contains(endpoint.getNodeName()),
-                            near.test(endpoint));
-                });
     }
 }

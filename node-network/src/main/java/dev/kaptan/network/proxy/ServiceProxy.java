@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -298,11 +299,14 @@ public final class ServiceProxy implements AutoCloseable {
     private List<Claim> claims(ObjectKey key) {
         var service = services.store().get(key);
         refusals.follow(key, service == null ? List.of() : ports.refused(service));
+        var warnings = new ArrayList<String>();
         if (service == null) {
+            refusals.exceeds(key, warnings);
             health.follow(key, 0, 0);
             return List.of();
         }
-        var all = ports.of(service, ServiceSlices.of(slices, key));
+        var all = ports.of(service, ServiceSlices.of(slices, key), warnings::add);
+        refusals.exceeds(key, warnings);
         var port = service.getSpec().getHealthCheckNodePort();
         health.follow(
                 key,
@@ -316,7 +320,8 @@ public final class ServiceProxy implements AutoCloseable {
                                 .count());
         var made = requireNonNullElse(service.getMetadata().getCreationTimestamp(), "");
         var kept = key.equals(ServicePorts.SERVERS) ? ServiceRules.keep(all) : List.<Claim>of();
-        return Stream.concat(ServiceRules.of(all).stream(), kept.stream())
+        return Stream.of(ServiceRules.of(all), kept, ports.server(key).claims(bridgeAddress()))
+                .flatMap(List::stream)
                 .map(claim -> claim.since(made))
                 .toList();
     }

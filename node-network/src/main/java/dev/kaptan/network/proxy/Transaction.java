@@ -2,6 +2,7 @@ package dev.kaptan.network.proxy;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,12 +26,24 @@ record Transaction(
      * The endpoints that lose UDP flows: unlike a TCP connection a flow has no end at which its
      * client would be led to another endpoint. Where a Service is new, {@link FlowMark#NOBODY}
      * loses flows to it.
+     *
+     * @param elementsOf the elements of the claim with an id
      */
-    Set<String> abandoned() {
+    Set<String> abandoned(Function<String, List<Element>> elementsOf) {
         var kept = flows(added).collect(Collectors.toSet());
         var lost = flows(removed).filter(flow -> !kept.contains(flow)).map(Flow::address);
         var found = added.stream().filter(Transaction::leadsDatagrams).map(_ -> FlowMark.NOBODY);
-        return Stream.concat(lost, found).collect(Collectors.toSet());
+        var detached =
+                removed.stream()
+                        .filter(element ->
+                                element.set().equals(Chain.ALIASES)
+                                        && element.key().contains("udp . "))
+                        .map(alias ->
+                                alias.value() + alias.key().substring(alias.key().indexOf(" . ")))
+                        .distinct()
+                        .flatMap(id -> flows(elementsOf.apply(id)))
+                        .map(Flow::address);
+        return Stream.of(lost, found, detached).flatMap(some -> some).collect(Collectors.toSet());
     }
 
     private static boolean leadsDatagrams(Element element) {

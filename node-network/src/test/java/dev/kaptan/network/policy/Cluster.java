@@ -33,9 +33,9 @@ public record Cluster(
 
     /** What the planner makes of it, by owner. */
     public Map<String, List<Claim>> plan() {
-        var book = new PolicyBook();
+        var book = new PolicyBook(List.of("10.96.0.10"));
         pods.forEach((key, pod) -> book.pod(key, facts(pod)));
-        policies.forEach((key, policy) -> book.policy(key, Policy.of(policy)));
+        policies.forEach((key, policy) -> book.policy(key, Policy.of(policy, _ -> {})));
         namespaces.forEach(book::namespace);
         return book.changes();
     }
@@ -51,7 +51,7 @@ public record Cluster(
     }
 
     /** Whether the Pod that it goes to takes it. */
-    boolean arrives(Packet packet) {
+    private boolean arrives(Packet packet) {
         return packet.from().equals(packet.to())
                 || passes("Ingress", packet.to(), packet.from(), packet);
     }

@@ -26,7 +26,7 @@ class PolicyBookTest {
             List.of("0.0.0.0/0", "10.0.0.0/24", "10.0.0.0/30", "10.0.0.128/25", "192.0.2.0/24");
 
     private final Cluster cluster = new Cluster();
-    private final PolicyBook book = new PolicyBook();
+    private final PolicyBook book = new PolicyBook(List.of("10.96.0.10"));
     private final Map<String, List<Claim>> claims = new HashMap<>();
 
     @ParameterizedTest
@@ -53,10 +53,12 @@ class PolicyBookTest {
                         .as("seed %d, step %d: %s", seed, step, packet)
                         .isEqualTo(expected);
                 dropped += expected ? 0 : 1;
-                if (HERE.contains(packet.to()) && packet.protocol().equals("TCP")) {
+                if (!ELSEWHERE.contains(packet.to())
+                        && !ELSEWHERE.contains(packet.from())
+                        && packet.protocol().equals("TCP")) {
                     assertThat(book.lets(packet.from(), packet.to(), packet.port()))
                             .as("seed %d, step %d: %s for a proxy", seed, step, packet)
-                            .isEqualTo(cluster.arrives(packet));
+                            .isEqualTo(expected);
                 }
             }
         }
@@ -91,7 +93,8 @@ class PolicyBookTest {
             }
             default -> {
                 changes.policy(cluster);
-                cluster.policies().forEach((key, each) -> book.policy(key, Policy.of(each)));
+                cluster.policies()
+                        .forEach((key, each) -> book.policy(key, Policy.of(each, _ -> {})));
             }
         }
     }
@@ -119,7 +122,7 @@ class PolicyBookTest {
                         .build();
         book.namespace("a", Map.of());
         book.pod(new ObjectKey("a", "p"), new PodFacts("a", Map.of(), "10.0.0.1", true, List.of()));
-        book.policy(key, Policy.of(policy));
+        book.policy(key, Policy.of(policy, _ -> {}));
         claims.putAll(book.changes());
         assertThat(Table.of(claims.values()).lets(new Packet("10.0.0.2", "10.0.0.1", "TCP", 80)))
                 .isFalse();
@@ -146,9 +149,21 @@ class PolicyBookTest {
                         .endSpec()
                         .build();
         var allowance =
-                Policy.of(policy).allowed().getOrDefault(Way.ARRIVING, List.of()).getFirst();
+                Policy.of(policy, _ -> {})
+                        .allowed()
+                        .getOrDefault(Way.ARRIVING, List.of())
+                        .getFirst();
         assertThat(allowance.matches(Way.ARRIVING))
-                .containsExactly("ip saddr 0.0.0.0/0 ip saddr != { 10.0.0.0/8 } ");
+                .containsExactly(
+                        allowance
+                                .structures()
+                                .map(set -> "ip saddr @" + set.name() + " ")
+                                .toArray(String[]::new));
+        assertThat(allowance.structures())
+                .singleElement()
+                .satisfies(set ->
+                        assertThat(set.create("ip t"))
+                                .contains("{ 0.0.0.0-9.255.255.255, 11.0.0.0-255.255.255.255 }"));
     }
 
     @Test
@@ -159,7 +174,7 @@ class PolicyBookTest {
         assertThat(Table.of(cluster.plan().values()).elements()).isNotEmpty();
         var key = cluster.policies().keySet().iterator().next();
         cluster.pods().forEach((name, pod) -> book.pod(name, Cluster.facts(pod)));
-        book.policy(key, Policy.of(cluster.policies().get(key)));
+        book.policy(key, Policy.of(cluster.policies().get(key), _ -> {}));
         claims.putAll(book.changes());
         book.policy(new ObjectKey(key.namespace(), key.name()), null);
         claims.putAll(book.changes());

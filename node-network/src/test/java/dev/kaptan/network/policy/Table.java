@@ -2,7 +2,6 @@ package dev.kaptan.network.policy;
 
 import dev.kaptan.network.policy.Allowance.Peer;
 import dev.kaptan.network.policy.Allowance.Port;
-import dev.kaptan.network.proxy.Addresses;
 import dev.kaptan.network.proxy.Claim;
 import dev.kaptan.network.proxy.Element;
 import dev.kaptan.network.proxy.Structure;
@@ -51,7 +50,7 @@ record Table(Set<Element> elements, Map<String, Structure> structures) {
         var chain = (Verdicts) structures.get(verdicts.getFirst().replace("goto ", ""));
         return chain.allowances().stream()
                 .anyMatch(each ->
-                        isPeer(each.peer(), other)
+                        each.peers().stream().anyMatch(peer -> isPeer(peer, other))
                                 && (each.ports().isEmpty()
                                         || each.ports().stream()
                                                 .anyMatch(port -> isPort(port, packet))));
@@ -61,21 +60,17 @@ record Table(Set<Element> elements, Map<String, Structure> structures) {
         return switch (peer) {
             case Peer.Anybody() -> true;
             case Peer.Pods(var group) -> has(group, address);
-            case Peer.Block(var range, var except) ->
-                    Addresses.isWithin(address, range)
-                            && except.stream().noneMatch(each -> Addresses.isWithin(address, each));
+            case Peer.Blocks(var addresses) -> addresses.contains(RangeSet.number(address));
         };
     }
 
     private boolean isPort(Port port, Packet packet) {
         var protocol = packet.protocol().toLowerCase(java.util.Locale.ROOT);
         return switch (port) {
-            case Port.Every(var wanted) -> wanted.equals(protocol);
-            case Port.Range(var wanted, int first, int last) ->
-                    wanted.equals(protocol) && first <= packet.port() && packet.port() <= last;
+            case Port.Numbers(var wanted, var numbers) ->
+                    wanted.equals(protocol) && numbers.contains(packet.port());
             case Port.Named(var group) ->
-                    group.protocol().equals(protocol)
-                            && has(group, packet.to() + " . " + packet.port());
+                    has(group, packet.to() + " . " + protocol + " . " + packet.port());
         };
     }
 

@@ -68,7 +68,7 @@ class ChangingServicesTest {
     private void write(Service service, List<EndpointSlice> slices) throws Exception {
         keeper.replace(
                 "default/s1",
-                ServiceRules.of(new ServicePorts(SETTINGS, () -> "").of(service, slices)));
+                ServiceRules.of(new ServicePorts(SETTINGS, () -> "").of(service, slices, _ -> {})));
         lab.node.call(() -> {
             keeper.write();
             return null;
@@ -220,7 +220,8 @@ class ChangingServicesTest {
         keeper.replace(
                 "default/s2",
                 ServiceRules.of(
-                        new ServicePorts(SETTINGS, () -> "").of(service, List.of(second.slice()))));
+                        new ServicePorts(SETTINGS, () -> "")
+                                .of(service, List.of(second.slice()), _ -> {})));
         lab.node.call(() -> {
             keeper.write();
             return null;
@@ -234,6 +235,42 @@ class ChangingServicesTest {
             return null;
         });
         assertThat(client.ask("tcp", "172.30.1.1", 80)).startsWith("r1");
+    }
+
+    /** As with a Pod of the host's network on another node: the kernel translates nothing. */
+    @Test
+    void anExternalAddressMayBeTheEndpointItself() throws Exception {
+        var scenario = new Scenario(1, "1 ready endpoint, on the other node");
+        var service = scenario.service();
+        service.getSpec().setExternalIPs(List.of("192.168.77.2"));
+        service.getSpec().getPorts().forEach(port -> port.setPort(Lab.TARGET_PORT));
+        var slice = scenario.slice();
+        slice.getEndpoints().getFirst().setAddresses(List.of("192.168.77.2"));
+        lab.serve(lab.otherNode, "n2", Lab.TARGET_PORT);
+        write(service, List.of(slice));
+
+        for (var protocol : List.of("tcp", "udp")) {
+            for (var from : List.of(lab.pod, lab.node)) {
+                assertThat(new Client(from, null).ask(protocol, "192.168.77.2", Lab.TARGET_PORT))
+                        .startsWith("n2");
+            }
+        }
+    }
+
+    @Test
+    void aFlowEndsWithItsExternalAddress() throws Exception {
+        serve(ONE);
+        try (var socket = lab.pod.call(() -> new DatagramSocket())) {
+            assertThat(Client.exchange(socket, "172.30.1.1", 80)).startsWith("p1");
+            var scenario = new Scenario(1, ONE);
+            var service = scenario.service();
+            service.getSpec().setExternalIPs(List.of());
+
+            write(service, List.of(scenario.slice()));
+
+            socket.setSoTimeout(700);
+            assertThat(Client.exchange(socket, "172.30.1.1", 80)).isEqualTo(Client.TIME_OUT);
+        }
     }
 
     /** The kernel takes every step from one state of random Services to the next. */
@@ -255,7 +292,8 @@ class ChangingServicesTest {
                         ObjectKey.of(service).toString(),
                         random.nextInt(4) == 0
                                 ? List.of()
-                                : ServiceRules.of(ports.of(service, changes.slices(service))));
+                                : ServiceRules.of(
+                                        ports.of(service, changes.slices(service), _ -> {})));
             }
             assertThatCode(() ->
                             lab.node.call(() -> {
@@ -307,7 +345,9 @@ class ChangingServicesTest {
         ports.serve(
                 ObjectKey.of(service),
                 new HostServer(Map.of(80, Lab.TARGET_PORT), List.of("127.0.0.1")));
-        keeper.replace("default/s1", ServiceRules.of(ports.of(service, List.of(scenario.slice()))));
+        keeper.replace(
+                "default/s1",
+                ServiceRules.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
         lab.node.call(() -> {
             keeper.write();
             return null;
@@ -323,7 +363,9 @@ class ChangingServicesTest {
                 .isEqualTo("n1 127.0.0.1");
 
         ports.serve(ObjectKey.of(service), null);
-        keeper.replace("default/s1", ServiceRules.of(ports.of(service, List.of(scenario.slice()))));
+        keeper.replace(
+                "default/s1",
+                ServiceRules.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
         lab.node.call(() -> {
             keeper.write();
             return null;

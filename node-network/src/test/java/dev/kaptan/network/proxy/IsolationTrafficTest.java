@@ -79,7 +79,7 @@ class IsolationTrafficTest {
                 "default/s1",
                 ServiceRules.of(
                         new ServicePorts(settings, () -> "")
-                                .of(SERVICE.service(), List.of(SERVICE.slice()))));
+                                .of(SERVICE.service(), List.of(SERVICE.slice()), _ -> {})));
         lab.node.call(() -> bridge.prepare(settings.podNetwork()));
         keeper.replace("/bridges", bridge.claims());
         write();

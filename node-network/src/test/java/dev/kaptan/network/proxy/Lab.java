@@ -51,7 +51,11 @@ final class Lab implements AutoCloseable {
     }
 
     private void serve(Host host, String name) throws Exception {
-        open.push(EchoServer.on(host, name, TARGET_PORT));
+        serve(host, name, TARGET_PORT);
+    }
+
+    void serve(Host host, String name, int port) throws Exception {
+        open.push(EchoServer.on(host, name, port));
     }
 
     private void lan() throws Exception {

@@ -7,25 +7,34 @@ import dev.kaptan.network.policy.Cluster;
 import dev.kaptan.network.policy.Packet;
 import dev.kaptan.network.policy.RandomChanges;
 
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Real packets between network namespaces pass where the API's documentation lets them. */
 @NeedsNetworks
@@ -33,7 +42,13 @@ class PolicyTrafficTest {
 
     private static final ProxySettings SETTINGS =
             new ProxySettings(
-                    "kaptan", "10.211.0.0/16", "10.96.0.0/16", null, Set.of("node"), null, true);
+                    "kaptan",
+                    "10.211.0.0/16",
+                    "10.96.0.0/16",
+                    null,
+                    Set.of("node"),
+                    new ProxySettings.HostDns("10.96.0.10", 5353),
+                    true);
 
     private static final String CLIENT = "10.211.0.99";
     private static final String P1 = "10.211.0.11";
@@ -62,6 +77,8 @@ class PolicyTrafficTest {
     @BeforeAll
     static void setUp() throws Exception {
         lab = new Lab();
+        lab.serve(lab.node, "dns", 5353);
+        lab.serve(lab.node, "proxy", 8000);
         hosts =
                 Map.of(
                         CLIENT,
@@ -178,7 +195,7 @@ class PolicyTrafficTest {
                 "default/s1",
                 ServiceRules.of(
                         new ServicePorts(SETTINGS, () -> "")
-                                .of(scenario.service(), List.of(scenario.slice()))));
+                                .of(scenario.service(), List.of(scenario.slice()), _ -> {})));
         write();
         var others = List.of(new Client(lab.pod, null), new Client(lab.outside, OUTSIDE));
         for (var other : others) {
@@ -193,8 +210,95 @@ class PolicyTrafficTest {
         assertThat(new Client(lab.p1, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
         assertThat(new Client(lab.node, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
         assertThat(new Client(lab.node, null).ask("tcp", P1, Lab.TARGET_PORT)).startsWith("p1");
-        assertThat(new Client(lab.pod, null).ask("tcp", Lab.BRIDGE, Lab.TARGET_PORT))
-                .startsWith("n1");
+    }
+
+    /** Replaces all policies by one for the egress of every Pod in the client's namespace. */
+    private void allowEgress(String rules) throws Exception {
+        var client =
+                cluster.pods().values().stream()
+                        .filter(pod -> pod.getStatus().getPodIP().equals(CLIENT))
+                        .findFirst()
+                        .orElseThrow();
+        var policy =
+                Serialization.unmarshal(
+                        """
+                        metadata: {namespace: %s, name: egress}
+                        spec: {podSelector: {}, policyTypes: [Egress], egress: %s}
+                        """
+                                .formatted(client.getMetadata().getNamespace(), rules),
+                        NetworkPolicy.class);
+        cluster.namespaces()
+                .put("kube-system", Map.of("kubernetes.io/metadata.name", "kube-system"));
+        cluster.policies().put(ObjectKey.of(policy), policy);
+        write();
+    }
+
+    /** The host has a server at 8080, its DNS server at 5353 and an HTTP proxy at 8000. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    [] | ''
+                    [{}] | tcp/8080 udp/8080 tcp/5353 udp/5353 tcp/8000
+                    [{to: [{namespaceSelector: {}}]}] | tcp/5353 udp/5353 tcp/8000
+                    [{to: [{podSelector: {}}]}] | tcp/8000
+                    [{ports: [{protocol: UDP, port: 53}]}] | udp/5353 tcp/8000
+                    [{ports: [{port: dns-tcp}]}] | tcp/5353 tcp/8000
+                    [{to: [{ipBlock: {cidr: 10.96.0.10/32}}]}] | tcp/5353 udp/5353 tcp/8000
+                    [{to: [{ipBlock: {cidr: 10.211.0.1/32}}], ports: [{port: 8080}]}] | tcp/8080 tcp/8000
+                    [{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}] | tcp/5353 udp/5353 tcp/8000
+                    """)
+    void anEgressPolicyAppliesToTheHost(String rules, String open) throws Exception {
+        keeper.replace("proxy", new HostServer(Map.of(80, 8000), List.of()).claims(Lab.BRIDGE));
+        allowEgress(rules);
+
+        var checks = new ArrayList<Callable<String>>();
+        for (var port : List.of("tcp/8080", "udp/8080", "tcp/5353", "udp/5353", "tcp/8000")) {
+            var client =
+                    open.contains(port)
+                            ? new Client(lab.pod, null)
+                            : new Client(lab.pod, null).hopeless();
+            checks.add(() ->
+                    client.ask(
+                                            port.substring(0, 3),
+                                            Lab.BRIDGE,
+                                            Integer.parseInt(port.substring(4)))
+                                    .equals(Client.TIME_OUT)
+                            ? ""
+                            : port);
+        }
+        try (var threads = Executors.newCachedThreadPool()) {
+            var passed =
+                    threads.invokeAll(checks).stream()
+                            .map(Future::resultNow)
+                            .filter(port -> !port.isEmpty());
+            assertThat(passed.collect(Collectors.joining(" "))).isEqualTo(open);
+        }
+        assertThat(new Client(lab.node, null).ask("tcp", CLIENT, 1))
+                .as("probes")
+                .isEqualTo(Client.REFUSED);
+    }
+
+    @Test
+    void aRuleWithThousandsOfPeersAndPortsIsEnforced() throws Exception {
+        var peers =
+                IntStream.range(0, 2_000)
+                        .mapToObj(i ->
+                                "{ipBlock: {cidr: 172.20.%d.%d/32}}"
+                                        .formatted(i / 100, i % 100 * 2));
+        var ports = IntStream.range(0, 2_000).mapToObj(i -> "{port: %d}".formatted(8_000 + 2 * i));
+        allowEgress(
+                "[{to: [%s, {ipBlock: {cidr: %s/32}}], ports: [%s]}]"
+                        .formatted(
+                                peers.collect(Collectors.joining(", ")),
+                                P1,
+                                ports.collect(Collectors.joining(", "))));
+
+        var client = new Client(lab.pod, null);
+        assertThat(client.ask("tcp", P1, 8080)).startsWith("p1");
+        assertThat(client.hopeless().ask("tcp", P1, 8081)).isEqualTo(Client.TIME_OUT);
+        assertThat(client.hopeless().ask("tcp", P2, 8080)).isEqualTo(Client.TIME_OUT);
     }
 
     @Test

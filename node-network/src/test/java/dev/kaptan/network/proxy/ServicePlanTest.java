@@ -58,7 +58,7 @@ class ServicePlanTest {
     private final Map<Service, List<EndpointSlice>> services = new HashMap<>();
 
     private List<Claim> claims(Service service, List<EndpointSlice> slices) {
-        return ServiceRules.of(ports.of(service, slices)).stream()
+        return ServiceRules.of(ports.of(service, slices, _ -> {})).stream()
                 .map(claim -> claim.since(service.getMetadata().getCreationTimestamp()))
                 .toList();
     }
@@ -119,7 +119,12 @@ class ServicePlanTest {
                             .map(endpoint -> endpoint.getAddresses().getFirst())
                             .filter(address -> address.startsWith("10."))
                             .toList();
-            var place = key.replaceAll(" \\. (tcp|udp)", "") + " . ";
+            var own = owner.getSpec().getClusterIP() + key.substring(key.indexOf(" . "));
+            if (!own.equals(key) && led.get(key).value().startsWith("goto ")) {
+                assertThat(table.elements.get("aliases " + key).value())
+                        .isEqualTo(owner.getSpec().getClusterIP());
+            }
+            var place = own.replaceAll(" \\. (tcp|udp)", "") + " . ";
             assertThat(table.elements.values())
                     .as("%s: %s of %s", when, key, key(owner))
                     .filteredOn(each -> each.set().contains("endpoints"))
@@ -129,7 +134,7 @@ class ServicePlanTest {
             assertThat(table.elements.values())
                     .as("%s: %s of %s for clients that come again", when, key, key(owner))
                     .filteredOn(each -> each.set().endsWith("known"))
-                    .filteredOn(each -> each.key().startsWith(key + " . "))
+                    .filteredOn(each -> each.key().startsWith(own + " . "))
                     .allMatch(each -> allowed.contains(each.value().split(" ")[0]));
         });
     }

@@ -62,7 +62,7 @@ class StickyClientsTest {
                 "default/s1",
                 ServiceRules.of(
                         new ServicePorts(SETTINGS, () -> "")
-                                .of(scenario.service(), List.of(scenario.slice()))));
+                                .of(scenario.service(), List.of(scenario.slice()), _ -> {})));
         lab.node.call(() -> {
             keeper.write();
             return null;

@@ -65,7 +65,8 @@ class TrafficTest {
         for (var scenario : SCENARIOS.values()) {
             book.replace(
                     scenario.service().getMetadata().getName(),
-                    ServiceRules.of(ports.of(scenario.service(), List.of(scenario.slice()))));
+                    ServiceRules.of(
+                            ports.of(scenario.service(), List.of(scenario.slice()), _ -> {})));
         }
         var script = new RuleTable(settings).whole(book.everything(), List.of());
         lab.node.sh(

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Set;
 
 /** What a node's agent does for the network of Pods, on a host that exists for the test alone. */
@@ -63,7 +64,8 @@ final class HostNetwork implements AutoCloseable {
                         Set.of("node-1"),
                         new ProxySettings.HostDns("10.96.0.10", dns.port()),
                         true);
-        var policies = new NetworkPolicies(informers, () -> informers, Set.of("node-1"), clock);
+        var policies =
+                new NetworkPolicies(informers, () -> informers, settings, events::warning, clock);
         proxy =
                 ServiceProxy.on(
                         host,
@@ -100,6 +102,11 @@ final class HostNetwork implements AutoCloseable {
                 && answers[0] instanceof ARecord found
                 && found.getAddress().getHostAddress().equals(address)
                 && host.hasRuleFor(address);
+    }
+
+    /** The transactions that the host's kernel has accepted. */
+    List<String> scripts() {
+        return host.scripts();
     }
 
     @Override

@@ -67,6 +67,11 @@ final class SpareHost implements HostAccess, AutoCloseable {
     @Override
     public void setSwitch(Path file, boolean on) {}
 
+    /** The transactions that the kernel has accepted. */
+    List<String> scripts() {
+        return List.copyOf(taken);
+    }
+
     boolean hasRuleFor(String address) {
         return taken.stream().anyMatch(script -> script.contains(address + " . tcp . 80 "));
     }

@@ -1,0 +1,56 @@
+package dev.kaptan.network.policy;
+
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/** Bounds what one NetworkPolicy costs a node (ADR 41). */
+final class PolicyLimits {
+
+    /** Each becomes up to eight rules in the chain of every selected Pod. */
+    static final int MAX_RULES = 256;
+
+    /** Peers, exceptions, ports and the terms of selectors, which are evaluated for every Pod. */
+    static final int MAX_ENTRIES = 10_000;
+
+    /** Each may have an element for every Pod of the cluster. */
+    static final int MAX_POD_SETS = 64;
+
+    private PolicyLimits() {}
+
+    static long entries(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {
+        return ports.size() + peers.stream().mapToLong(PolicyLimits::entries).sum();
+    }
+
+    private static long entries(NetworkPolicyPeer peer) {
+        var block = peer.getIpBlock();
+        return block != null
+                ? 1L + block.getExcept().size()
+                : Math.max(1, terms(peer.getPodSelector()) + terms(peer.getNamespaceSelector()));
+    }
+
+    private static long terms(@Nullable LabelSelector selector) {
+        if (selector == null) {
+            return 0;
+        }
+        var labels = selector.getMatchLabels();
+        return (labels == null ? 0 : labels.size())
+                + selector.getMatchExpressions().stream()
+                        .mapToLong(each -> Math.max(1, each.getValues().size()))
+                        .sum();
+    }
+
+    /**
+     * @throws IllegalArgumentException with a message for the policy's author, above the limit
+     */
+    static void require(long count, int limit, String what) {
+        if (count > limit) {
+            throw new IllegalArgumentException(
+                    "it has %d %s, and the limit is %d".formatted(count, what, limit));
+        }
+    }
+}

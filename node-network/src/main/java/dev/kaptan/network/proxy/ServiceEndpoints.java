@@ -1,0 +1,128 @@
+package dev.kaptan.network.proxy;
+
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.groupingBy;
+
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointConditions;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The endpoints of a Service by port. Each slice is read once, however many ports there are. */
+final class ServiceEndpoints {
+
+    /** Which endpoints remain where a port has too many, the most useful first. */
+    private enum Rank {
+        LOCAL,
+        NEAR,
+        READY,
+        OTHER;
+
+        static Rank of(Endpoint endpoint) {
+            if (!endpoint.ready()) {
+                return OTHER;
+            }
+            if (endpoint.local()) {
+                return LOCAL;
+            }
+            return endpoint.near() ? NEAR : READY;
+        }
+    }
+
+    private record PortName(String name, String protocol) {
+        static PortName of(@Nullable String name, @Nullable String protocol) {
+            return new PortName(requireNonNullElse(name, ""), ServiceEndpoints.protocol(protocol));
+        }
+    }
+
+    /** A port of one slice; the endpoints have no port yet. */
+    private record Source(int port, Map<Rank, List<Endpoint>> endpoints) {}
+
+    private final Map<PortName, List<Source>> sources = new HashMap<>();
+
+    /**
+     * @param accepted the addresses that the Service may have as endpoints
+     */
+    ServiceEndpoints(
+            Collection<EndpointSlice> slices, Topology topology, Predicate<String> accepted) {
+        var near =
+                topology.near(
+                        slices.stream().flatMap(slice -> slice.getEndpoints().stream()).toList());
+        for (var slice : slices) {
+            if ("IPv4".equals(slice.getAddressType())) {
+                add(
+                        slice,
+                        slice.getEndpoints().stream()
+                                .filter(each -> Addresses.isAddress(each.getAddresses().getFirst()))
+                                .map(each -> endpoint(each, topology, near.test(each)))
+                                .filter(each -> accepted.test(each.address()))
+                                .collect(groupingBy(Rank::of)));
+            }
+        }
+    }
+
+    private void add(EndpointSlice slice, Map<Rank, List<Endpoint>> endpoints) {
+        for (var port : slice.getPorts()) {
+            if (port.getPort() != null) {
+                sources.computeIfAbsent(
+                                PortName.of(port.getName(), port.getProtocol()),
+                                _ -> new ArrayList<>())
+                        .add(new Source(port.getPort(), endpoints));
+            }
+        }
+    }
+
+    private static Endpoint endpoint(
+            io.fabric8.kubernetes.api.model.discovery.v1.Endpoint endpoint,
+            Topology topology,
+            boolean near) {
+        var conditions = requireNonNullElse(endpoint.getConditions(), new EndpointConditions());
+        boolean ready = !Boolean.FALSE.equals(conditions.getReady());
+        boolean serving = requireNonNullElse(conditions.getServing(), ready);
+        return new Endpoint(
+                endpoint.getAddresses().getFirst(),
+                0,
+                ready,
+                serving && Boolean.TRUE.equals(conditions.getTerminating()),
+                endpoint.getNodeName() != null && topology.nodes().contains(endpoint.getNodeName()),
+                near);
+    }
+
+    /** As nftables writes it; TCP if there is none. */
+    static String protocol(@Nullable String name) {
+        return name == null ? "tcp" : name.toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * At most {@code limit} endpoints of a port, sorted so that they keep their slots.
+     *
+     * @param onExcess called if there are more
+     */
+    List<Endpoint> of(
+            @Nullable String name, @Nullable String protocol, int limit, Runnable onExcess) {
+        var found = new LinkedHashSet<Endpoint>();
+        int left = limit;
+        for (var rank : Rank.values()) {
+            for (var source : sources.getOrDefault(PortName.of(name, protocol), List.of())) {
+                var some = source.endpoints().getOrDefault(rank, List.of());
+                if (some.size() > left) {
+                    onExcess.run();
+                    some = some.subList(0, left);
+                }
+                some.forEach(each -> found.add(each.at(source.port())));
+                left -= some.size();
+            }
+        }
+        return found.stream().sorted(Comparator.comparing(Endpoint::target)).toList();
+    }
+}

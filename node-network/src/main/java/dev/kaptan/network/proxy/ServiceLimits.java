@@ -1,0 +1,34 @@
+package dev.kaptan.network.proxy;
+
+/**
+ * Bounds what one Service costs a node (ADR 41). Its ports share each limit equally.
+ *
+ * @param ports how many the Service has
+ */
+record ServiceLimits(int ports) {
+
+    /** Ports times endpoints. Upstream's scalability limit is 5,000 endpoints for a Service. */
+    static final int MAX_ENDPOINTS = 20_000;
+
+    /** Ports times external addresses, where each source range of an address counts as one more. */
+    static final int MAX_ADDRESSES = 20_000;
+
+    /** At least one, so that every port works. */
+    int endpointsPerPort() {
+        return Math.max(1, MAX_ENDPOINTS / Math.max(1, ports));
+    }
+
+    int addressesPerPort() {
+        return MAX_ADDRESSES / Math.max(1, ports);
+    }
+
+    String tooManyEndpoints() {
+        return "each port uses only %d of its endpoints: ports times endpoints is limited to %d"
+                .formatted(endpointsPerPort(), MAX_ENDPOINTS);
+    }
+
+    String tooManyAddresses(int served, int wanted) {
+        return "only %d of its %d external and load balancer addresses are served: ports times addresses and source ranges is limited to %d"
+                .formatted(served, wanted, MAX_ADDRESSES);
+    }
+}
