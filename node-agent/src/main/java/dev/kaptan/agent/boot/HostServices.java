@@ -17,6 +17,7 @@ import dev.kaptan.network.machine.MachineRoutes;
 import dev.kaptan.network.policy.NetworkPolicies;
 import dev.kaptan.network.proxy.KernelFlows;
 import dev.kaptan.network.proxy.LocalHost;
+import dev.kaptan.network.proxy.PodHostPort;
 import dev.kaptan.network.proxy.ProgramFlows;
 import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.ProxySettings.HostDns;
@@ -190,6 +191,10 @@ final class HostServices implements AutoCloseable {
                 .map(labels -> labels.getOrDefault("topology.kubernetes.io/zone", ""))
                 .findFirst()
                 .orElse("");
+    }
+
+    void hostPorts(String podUid, List<PodHostPort> ports) {
+        proxy.hostPorts(podUid, ports);
     }
 
     /** None where no packet would reach them: Pods then ask the host's own servers. */

@@ -53,10 +53,12 @@ import dev.kaptan.agent.worker.TerminationMessages;
 import dev.kaptan.agent.worker.WakingListener;
 import dev.kaptan.agent.worker.WorkerTools;
 import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.Resource;
 import dev.kaptan.client.trace.PodTrace;
 import dev.kaptan.runtime.ContainerRuntime;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -239,6 +241,14 @@ class WorkerConfiguration {
             AgentProperties properties,
             InstantSource clock) {
         var here = hostServices(services, host);
+        if (here != null) {
+            informers
+                    .of(Resource.of(Pod.class, "spec.nodeName=" + properties.nodeName()))
+                    .handle(
+                            new HostPortHandler(
+                                    properties.hostPortAddress(),
+                                    (uid, ports) -> here.get().hostPorts(uid, ports)));
+        }
         var starts =
                 new ContainerStart(
                         runtime,

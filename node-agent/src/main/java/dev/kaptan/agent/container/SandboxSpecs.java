@@ -75,7 +75,12 @@ public final class SandboxSpecs {
                 : name.substring(0, LONGEST_HOSTNAME).replaceAll("[-.]+$", "");
     }
 
-    private static List<PortMapping> ports(Pod pod, @Nullable String address) {
+    /**
+     * The host ports that a Pod declares.
+     *
+     * @param address for those that name none; null for everywhere
+     */
+    public static List<PortMapping> ports(Pod pod, @Nullable String address) {
         return PodContainer.all(pod).stream()
                 .flatMap(container -> container.spec().getPorts().stream())
                 .filter(port -> port.getHostPort() != null && port.getHostPort() > 0)

@@ -1,8 +1,8 @@
 package dev.kaptan.network.http;
 
 /**
- * Judges whether a request may reach a Pod. The kernel cannot: it sees packets of the host, which
- * always pass.
+ * Judges whether a request may leave its client and reach a Pod. The kernel cannot: it sees packets
+ * of the host, which always pass.
  */
 @FunctionalInterface
 public interface Guard {

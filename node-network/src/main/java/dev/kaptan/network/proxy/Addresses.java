@@ -103,7 +103,10 @@ public final class Addresses {
     public static String text(long address) {
         return "%d.%d.%d.%d"
                 .formatted(
-                        address >> 24, address >> 16 & 0xff, address >> 8 & 0xff, address & 0xff);
+                        address >> 24 & 0xff,
+                        address >> 16 & 0xff,
+                        address >> 8 & 0xff,
+                        address & 0xff);
     }
 
     /**

@@ -11,7 +11,7 @@ record Hooks(ProxySettings settings) {
 
     /**
      * The engine's own masquerade rule does not come back after a firewall reload, so the table has
-     * one too.
+     * one too. The same goes for host ports, where the engine's rules come first.
      *
      * <p>Arguments: the condition for packets from other interfaces to use Services.
      */
@@ -30,6 +30,19 @@ record Hooks(ProxySettings settings) {
             chain output {
               type nat hook output priority -100
               jump lead
+            }
+            chain host_port {
+              meta l4proto { tcp, udp, sctp } dnat ip to ip daddr . ip protocol . th dport map @bound_host_ports
+              meta l4proto { tcp, udp, sctp } dnat ip to ip protocol . th dport map @host_ports
+            }
+            chain host_port_prerouting {
+              type nat hook prerouting priority dstnat + 10
+              fib daddr type local jump host_port
+            }
+            chain host_port_output {
+              type nat hook output priority -90
+              ip daddr . ip protocol . th dport @listening return
+              fib daddr type local jump host_port
             }
             chain postrouting {
               type nat hook postrouting priority srcnat

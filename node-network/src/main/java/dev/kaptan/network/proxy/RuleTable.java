@@ -146,6 +146,8 @@ final class RuleTable {
         set dns_server { type ipv4_addr . inet_proto . inet_service; }
         set http_proxies { type ipv4_addr . inet_proto . inet_service; }
         map aliases { type ipv4_addr . inet_proto . inet_service : ipv4_addr; }
+        map host_ports { type inet_proto . inet_service : ipv4_addr . inet_service; }
+        map bound_host_ports { type ipv4_addr . inet_proto . inet_service : ipv4_addr . inet_service; }
         set hairpin { type ipv4_addr . ipv4_addr; }
         set guarded { type ipv4_addr . inet_proto . inet_service; }
         set allowed { type ipv4_addr . inet_proto . inet_service . ipv4_addr; flags interval; }

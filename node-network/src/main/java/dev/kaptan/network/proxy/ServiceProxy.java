@@ -24,7 +24,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -64,6 +66,7 @@ public final class ServiceProxy implements AutoCloseable {
     private final Informer<EndpointSlice> slices;
     private final Controller<Work> controller;
     private final Set<ObjectKey> changed = new HashSet<>();
+    private final Map<String, List<Claim>> changedHostPorts = new ConcurrentHashMap<>();
     private final RuleSource others;
     private final HealthChecks health;
     private final MachinePorts machine = new MachinePorts();
@@ -181,6 +184,17 @@ public final class ServiceProxy implements AutoCloseable {
         wake(service);
     }
 
+    /**
+     * Replaces the host ports of a Pod.
+     *
+     * @param ports empty if it has none or has terminated
+     */
+    public void hostPorts(String podUid, List<PodHostPort> ports) {
+        changedHostPorts.put(
+                podUid, ports.stream().flatMap(port -> port.claims().stream()).toList());
+        controller.queue().add(Work.RULES);
+    }
+
     private void wake(ObjectKey service) {
         synchronized (changed) {
             changed.add(service);
@@ -199,6 +213,10 @@ public final class ServiceProxy implements AutoCloseable {
             rules.replace(service.toString(), claimsOrNone(service));
         }
         others.changes().forEach(rules::replace);
+        changedHostPorts.forEach((uid, claims) -> {
+            rules.replace("/host-ports/" + uid, claims);
+            changedHostPorts.remove(uid, claims);
+        });
         var listening = machine.read();
         rules.replace("/machine", MachinePorts.claims(listening));
         refusals.tell(rules.book(), listening);

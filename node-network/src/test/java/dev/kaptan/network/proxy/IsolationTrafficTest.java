@@ -18,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 
 /** Real packets: what a node keeps from its Pods and from its neighbours on the LAN. */
 @NeedsNetworks
@@ -82,6 +83,13 @@ class IsolationTrafficTest {
                                 .of(SERVICE.service(), List.of(SERVICE.slice()), _ -> {})));
         lab.node.call(() -> bridge.prepare(settings.podNetwork()));
         keeper.replace("/bridges", bridge.claims());
+        keeper.replace(
+                "pod",
+                Stream.of(
+                                new PodHostPort("tcp", null, HOST_PORT, P1, Lab.TARGET_PORT),
+                                new PodHostPort("udp", "127.0.0.2", HOST_PORT, P1, Lab.TARGET_PORT))
+                        .flatMap(port -> port.claims().stream())
+                        .toList());
         write();
         lab.node.sh(
                 """
@@ -219,7 +227,7 @@ class IsolationTrafficTest {
     }
 
     @Test
-    void aFirewallReloadIsNoticedAndMasqueradingComesBack() throws Exception {
+    void aFirewallReloadIsNoticedAndMasqueradingAndHostPortsComeBack() throws Exception {
         install(false);
         var losses = new Semaphore(0);
         try (var server = EchoServer.on(lab.outside, "out", Lab.TARGET_PORT);
@@ -235,6 +243,13 @@ class IsolationTrafficTest {
             assertThat(probe.isDropped()).isTrue();
             assertThat(new Client(lab.pod, null).ask("tcp", "192.168.77.100", Lab.TARGET_PORT))
                     .isEqualTo("out " + Lab.NODE);
+            var host = new Client(lab.node, null);
+            assertThat(host.ask("tcp", "127.0.0.1", HOST_PORT)).startsWith("p1");
+            assertThat(host.ask("udp", "127.0.0.2", HOST_PORT)).startsWith("p1");
+            assertThat(host.ask("udp", "127.0.0.1", HOST_PORT)).isEqualTo(Client.REFUSED);
+            assertThat(new Client(lab.p1, null).ask("tcp", Lab.BRIDGE, HOST_PORT)).startsWith("p1");
+            assertThat(new Client(lab.outside, null).hopeless().ask("tcp", Lab.NODE, HOST_PORT))
+                    .isEqualTo(Client.TIME_OUT);
         }
     }
 }
