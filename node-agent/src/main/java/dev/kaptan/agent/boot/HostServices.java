@@ -17,11 +17,13 @@ import dev.kaptan.network.machine.MachineRoutes;
 import dev.kaptan.network.policy.NetworkPolicies;
 import dev.kaptan.network.proxy.KernelFlows;
 import dev.kaptan.network.proxy.LocalHost;
+import dev.kaptan.network.proxy.PodHostPort;
 import dev.kaptan.network.proxy.ProgramFlows;
 import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.ProxySettings.HostDns;
 import dev.kaptan.network.proxy.RuleSource;
 import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.network.proxy.TableProbe;
 import dev.kaptan.runtime.ContainerRuntime;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -80,7 +82,9 @@ final class HostServices implements AutoCloseable {
                         properties.serviceCidr(),
                         properties.loadBalancerCidr(),
                         nodes,
-                        new HostDns(properties.dnsAddress(), dns.port()));
+                        new HostDns(properties.dnsAddress(), dns.port()),
+                        properties.allowExternalTraffic() || properties.otherMachines());
+        dns.listenAt(settings.bridgeAddress());
         var engine =
                 HostRules.isRoot() && !properties.inContainer()
                         ? null
@@ -90,7 +94,10 @@ final class HostServices implements AutoCloseable {
         var kubeconfig = properties.kubeconfig();
         var view = kubeconfig == null ? null : new WideView(kubeconfig, events.skips());
         var policies =
-                view == null ? null : new NetworkPolicies(informers, view::informers, nodes, clock);
+                view == null
+                        ? null
+                        : new NetworkPolicies(
+                                informers, view::informers, settings, events::warning, clock);
         if (policies == null) {
             LOG.info(
                     "NetworkPolicies are not enforced:"
@@ -106,13 +113,6 @@ final class HostServices implements AutoCloseable {
                         policies == null ? RuleSource.NONE : policies,
                         () -> zone(node),
                         new Complaints(events::warning, clock));
-        for (var listening : properties.agents()) {
-            int colon = listening.lastIndexOf(':');
-            proxy.lead(
-                    agent.address(),
-                    listening.substring(0, colon),
-                    Integer.parseInt(listening.substring(colon + 1)));
-        }
         proxy.start();
         var routes =
                 view == null || !properties.otherMachines()
@@ -128,6 +128,15 @@ final class HostServices implements AutoCloseable {
         if (routes != null) {
             routes.start();
         }
+        var probe = TableProbe.open(properties.table());
+        probe.start(
+                proxy::hasWritten,
+                () -> {
+                    proxy.restore();
+                    if (routes != null) {
+                        routes.restore();
+                    }
+                });
         Guard guard = policies == null ? (client, server, port) -> true : policies::lets;
         var secrets =
                 view == null || !properties.readsSecrets()
@@ -154,7 +163,7 @@ final class HostServices implements AutoCloseable {
                         ? () -> removeRules(engine, properties, agent)
                         : null;
         var parts =
-                Stream.of(gateways, ingresses, routes, proxy, view, dns, rules, engine)
+                Stream.of(probe, gateways, ingresses, routes, proxy, view, dns, rules, engine)
                         .filter(Objects::nonNull);
         return new HostServices(
                 proxy, policies, properties.dnsAddress(), List.copyOf(parts.toList()));
@@ -182,6 +191,10 @@ final class HostServices implements AutoCloseable {
                 .map(labels -> labels.getOrDefault("topology.kubernetes.io/zone", ""))
                 .findFirst()
                 .orElse("");
+    }
+
+    void hostPorts(String podUid, List<PodHostPort> ports) {
+        proxy.hostPorts(podUid, ports);
     }
 
     /** None where no packet would reach them: Pods then ask the host's own servers. */

@@ -99,10 +99,14 @@ public final class Addresses {
         return text(Integer.toUnsignedLong(backwards ? Integer.reverseBytes(number) : number));
     }
 
-    private static String text(long address) {
+    /** The dotted decimals of the lowest 32 bits. */
+    public static String text(long address) {
         return "%d.%d.%d.%d"
                 .formatted(
-                        address >> 24, address >> 16 & 0xff, address >> 8 & 0xff, address & 0xff);
+                        address >> 24 & 0xff,
+                        address >> 16 & 0xff,
+                        address >> 8 & 0xff,
+                        address & 0xff);
     }
 
     /**
@@ -115,11 +119,13 @@ public final class Addresses {
                         .map(String::strip)
                         .filter(range -> PADDED_RANGE.matcher(range).matches())
                         .map(Range::parse)
-                        .sorted(Comparator.comparingInt(Range::prefix))
+                        .sorted(
+                                Comparator.comparingLong(Range::first)
+                                        .thenComparingInt(Range::prefix))
                         .toList();
         var kept = new ArrayList<Range>();
         for (var range : sorted) {
-            if (kept.stream().noneMatch(wider -> wider.contains(range))) {
+            if (kept.isEmpty() || !kept.getLast().contains(range)) {
                 kept.add(range);
             }
         }

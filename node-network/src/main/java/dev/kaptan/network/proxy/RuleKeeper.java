@@ -36,6 +36,11 @@ final class RuleKeeper {
         return book;
     }
 
+    /** Makes the next {@link #write} replace the whole table. */
+    void invalidate() {
+        written = false;
+    }
+
     /**
      * Carries out what has changed; where nothing has, looks whether the table is still there.
      *
@@ -60,7 +65,7 @@ final class RuleKeeper {
     }
 
     private void forgetFlows(Transaction change) throws IOException, InterruptedException {
-        var abandoned = change.abandoned();
+        var abandoned = change.abandoned(book::elementsOf);
         if (!abandoned.isEmpty()) {
             flows.forget(abandoned.stream().map(Addresses::number).toList());
         }

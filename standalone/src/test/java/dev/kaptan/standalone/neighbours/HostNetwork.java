@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Set;
 
 /** What a node's agent does for the network of Pods, on a host that exists for the test alone. */
@@ -61,8 +62,10 @@ final class HostNetwork implements AutoCloseable {
                         "10.96.0.0/16",
                         null,
                         Set.of("node-1"),
-                        new ProxySettings.HostDns("10.96.0.10", dns.port()));
-        var policies = new NetworkPolicies(informers, () -> informers, Set.of("node-1"), clock);
+                        new ProxySettings.HostDns("10.96.0.10", dns.port()),
+                        true);
+        var policies =
+                new NetworkPolicies(informers, () -> informers, settings, events::warning, clock);
         proxy =
                 ServiceProxy.on(
                         host,
@@ -99,6 +102,11 @@ final class HostNetwork implements AutoCloseable {
                 && answers[0] instanceof ARecord found
                 && found.getAddress().getHostAddress().equals(address)
                 && host.hasRuleFor(address);
+    }
+
+    /** The transactions that the host's kernel has accepted. */
+    List<String> scripts() {
+        return host.scripts();
     }
 
     @Override

@@ -67,7 +67,12 @@ final class SpareHost implements HostAccess, AutoCloseable {
 
     /** The switches of this machine are not the test's. */
     @Override
-    public void switchOn(Path file) {}
+    public void setSwitch(Path file, boolean on) {}
+
+    /** The transactions that the kernel has accepted. */
+    List<String> scripts() {
+        return List.copyOf(taken);
+    }
 
     boolean hasRuleFor(String address) {
         return taken.stream().anyMatch(script -> script.contains(address + " . tcp . 80 "));
