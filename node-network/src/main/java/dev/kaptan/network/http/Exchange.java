@@ -14,6 +14,7 @@ import org.eclipse.jetty.util.Callback;
 
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -72,9 +73,8 @@ final class Exchange {
     private void send(Server server, List<Server> tried) {
         server.requests().incrementAndGet();
         var passed =
-                client.newRequest(server.address(), server.port())
+                new VerbatimRequest(client, server, path(way, request))
                         .method(request.getMethod())
-                        .path(path(way, request))
                         .version(HttpVersion.HTTP_1_1)
                         .headers(headers -> ProxiedHeaders.ofRequest(request, headers, way))
                         .timeout(timeout(), TimeUnit.MILLISECONDS)
@@ -92,10 +92,14 @@ final class Exchange {
         });
     }
 
-    /** What the Pod is asked for. */
+    /**
+     * The request target for the Pod, one character for each byte: Jetty decodes a request line as
+     * UTF-8, but encodes one as ISO-8859-1.
+     */
     static String path(Destination.Forward way, Request request) {
         var path = way.path();
-        return path == null ? request.getHttpURI().getPathQuery() : path;
+        var target = path == null ? request.getHttpURI().getPathQuery() : path;
+        return new String(target.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
     /** Milliseconds for the next attempt; 0 for no limit. */

@@ -27,6 +27,9 @@ final class ReverseProxy extends Handler.Abstract {
                     "(?:^|[/\\\\]|%2f|%5c)(?:\\.|%2e){1,2}(?:$|[/\\\\;]|%2f|%5c|%3b)",
                     Pattern.CASE_INSENSITIVE);
 
+    /** The replacement character, which stands for bytes that could not be decoded. */
+    private static final int NOT_UTF_8 = 0xFFFD;
+
     private final Router router;
     private final Servers servers;
     private final Guard guard;
@@ -44,10 +47,7 @@ final class ReverseProxy extends Handler.Abstract {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-        switch (isPlain(request.getHttpURI().getPath())
-                ? router.find(request)
-                : new Destination.Refusal(
-                        HttpStatus.BAD_REQUEST_400, "the path has a segment of dots")) {
+        switch (destination(request)) {
             case Destination.Refusal(int status, String message) ->
                     Response.writeError(request, response, callback, status, message);
             case Destination.Redirect redirect -> {
@@ -66,6 +66,21 @@ final class ReverseProxy extends Handler.Abstract {
             }
         }
         return true;
+    }
+
+    private Destination destination(Request request) {
+        var uri = request.getHttpURI();
+        if (!isPlain(uri.getPath())) {
+            return new Destination.Refusal(
+                    HttpStatus.BAD_REQUEST_400, "the path has a segment of dots");
+        }
+        // Jetty has dropped or replaced these bytes, so they cannot be forwarded unchanged.
+        if (uri.getFragment() != null || uri.getPathQuery().indexOf(NOT_UTF_8) >= 0) {
+            return new Destination.Refusal(
+                    HttpStatus.BAD_REQUEST_400,
+                    "the request target has a fragment or is not valid UTF-8");
+        }
+        return router.find(request);
     }
 
     /**
