@@ -3,16 +3,15 @@ package dev.kaptan.network.ingress;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.CertificateSecrets;
 import dev.kaptan.network.http.Identity;
+import dev.kaptan.network.ingress.HostOwners.Offer;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressTLS;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
@@ -40,8 +39,11 @@ final class Certificates {
     /**
      * @param problems told of every certificate that cannot be used
      */
-    void follow(Collection<Ingress> ingresses, BiConsumer<Ingress, String> problems) {
-        var named = ingresses.stream().filter(each -> !each.getSpec().getTls().isEmpty()).toList();
+    void follow(HostOwners owners, BiConsumer<Ingress, String> problems) {
+        var named =
+                owners.ingresses().stream()
+                        .filter(each -> !each.getSpec().getTls().isEmpty())
+                        .toList();
         if (secrets == null) {
             named.forEach(each -> problems.accept(each, "this cluster serves no HTTPS"));
             return;
@@ -51,13 +53,13 @@ final class Certificates {
         } else {
             secrets.follow(changed);
         }
-        var found = new HashMap<String, Identity>();
+        var found = new ArrayList<Offer<Identity>>();
         for (var ingress : named) {
             for (var tls : ingress.getSpec().getTls()) {
                 add(ingress, tls, secrets, problems, found);
             }
         }
-        identities = Map.copyOf(found);
+        identities = owners.certificates(found);
     }
 
     /** Whether the Secrets that are followed are known. */
@@ -70,13 +72,15 @@ final class Certificates {
             IngressTLS tls,
             CertificateSecrets secrets,
             BiConsumer<Ingress, String> problems,
-            Map<String, Identity> found) {
+            List<Offer<Identity>> found) {
         var name = String.valueOf(tls.getSecretName());
+        var namespace = ingress.getMetadata().getNamespace();
         try {
-            var identity = secrets.find(new ObjectKey(ingress.getMetadata().getNamespace(), name));
+            var identity = secrets.find(new ObjectKey(namespace, name));
             if (identity != null) {
                 var hosts = tls.getHosts().isEmpty() ? List.of(Routes.ANY) : tls.getHosts();
-                hosts.forEach(host -> found.putIfAbsent(host.toLowerCase(Locale.ROOT), identity));
+                hosts.forEach(host ->
+                        found.add(new Offer<>(namespace, HostOwners.normalized(host), identity)));
             }
         } catch (IllegalArgumentException e) {
             problems.accept(ingress, String.valueOf(e.getMessage()));

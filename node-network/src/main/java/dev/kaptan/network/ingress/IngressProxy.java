@@ -127,18 +127,33 @@ public final class IngressProxy implements AutoCloseable {
             stop();
             return Outcome.done();
         }
-        routes = Routes.of(served);
+        var owners = HostOwners.of(served);
+        routes = Routes.of(owners);
         if (server == null) {
             server = serve(watches.backends());
         }
         certificates.follow(
-                served, (ingress, message) -> complaints.add(ingress, "BadCertificate", message));
+                owners, (ingress, message) -> complaints.add(ingress, "BadCertificate", message));
+        reportConflicts(owners);
         judgeBackends(served, watches.services().store()::get);
         boolean doubts = complaints.end();
         if (!certificates.synced()) {
             return Outcome.again(FIRST_LISTS);
         }
         return doubts ? Outcome.again(Complaints.PATIENCE) : Outcome.done();
+    }
+
+    private void reportConflicts(HostOwners owners) {
+        for (var ingress : owners.ingresses()) {
+            var hosts = owners.conflicts(ingress);
+            if (!hosts.isEmpty()) {
+                complaints.add(
+                        ingress,
+                        "HostConflict",
+                        "rules and certificates for %s are ignored: an older Ingress of another namespace has the same host"
+                                .formatted(String.join(", ", hosts)));
+            }
+        }
     }
 
     private void judgeBackends(
@@ -220,7 +235,7 @@ public final class IngressProxy implements AutoCloseable {
             server = null;
             entrance.serve(SERVICE, null);
             current.close();
-            certificates.follow(List.of(), (ingress, message) -> {});
+            certificates.follow(HostOwners.of(List.of()), (ingress, message) -> {});
         }
     }
 

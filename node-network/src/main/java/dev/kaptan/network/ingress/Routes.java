@@ -16,18 +16,17 @@ import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Objects;
 
 /**
  * Which backend gets a request, by the rules of the Ingress API: the most specific host first, then
  * the longest path, and an exact one before a prefix. Of equal rules the oldest Ingress has its
- * way. Immutable.
+ * way. A host is served only by the namespace that {@linkplain HostOwners owns} it. Immutable.
  */
 final class Routes {
 
@@ -59,30 +58,29 @@ final class Routes {
         this.defaults = defaults;
     }
 
-    static Routes of(Collection<Ingress> ingresses) {
+    static Routes of(HostOwners owners) {
         var paths = new HashMap<String, List<Path>>();
         var defaults = new HashMap<String, Target>();
-        ingresses.stream()
-                .sorted(
-                        Comparator.<Ingress, String>comparing(each ->
-                                        requireNonNullElse(
-                                                each.getMetadata().getCreationTimestamp(), ""))
-                                .thenComparing(each -> each.getMetadata().getNamespace())
-                                .thenComparing(each -> each.getMetadata().getName()))
-                .forEach(ingress -> add(ingress, paths, defaults));
+        owners.ingresses().forEach(ingress -> add(ingress, owners, paths, defaults));
         paths.values().forEach(each -> each.sort(Path.ORDER)); // a stable sort: the oldest first
         return new Routes(paths, defaults);
     }
 
     private static void add(
-            Ingress ingress, Map<String, List<Path>> paths, Map<String, Target> defaults) {
+            Ingress ingress,
+            HostOwners owners,
+            Map<String, List<Path>> paths,
+            Map<String, Target> defaults) {
         var namespace = ingress.getMetadata().getNamespace();
         var otherwise = target(namespace, ingress.getSpec().getDefaultBackend());
         if (otherwise != null) {
             defaults.putIfAbsent(ANY, otherwise);
         }
         for (var rule : ingress.getSpec().getRules()) {
-            var host = requireNonNullElse(rule.getHost(), ANY).toLowerCase(Locale.ROOT);
+            var host = HostOwners.normalized(rule.getHost());
+            if (!owners.allows(ingress, host)) {
+                continue;
+            }
             if (otherwise != null) {
                 defaults.putIfAbsent(host, otherwise);
             }
@@ -113,17 +111,22 @@ final class Routes {
      */
     @Nullable Target find(String host, String path) {
         var hosts = hosts(host.toLowerCase(Locale.ROOT));
-        return hosts.stream()
-                .flatMap(each -> paths.getOrDefault(each, List.of()).stream())
-                .filter(each -> each.rule().matches(path))
-                .map(Path::target)
-                .findFirst()
-                .or(() -> hosts.stream().flatMap(this::byDefault).findFirst())
-                .orElse(null);
+        Target fallback = null;
+        for (var name : hosts) {
+            for (var each : paths.getOrDefault(name, List.of())) {
+                if (each.rule().matches(path) && mayPrecede(each.target(), fallback)) {
+                    return each.target();
+                }
+            }
+            fallback = fallback == null ? defaults.get(name) : fallback;
+        }
+        return fallback;
     }
 
-    private Stream<Target> byDefault(String host) {
-        return Stream.ofNullable(defaults.get(host));
+    /** A less specific host of another namespace takes nothing from a host's default backend. */
+    private static boolean mayPrecede(Target target, @Nullable Target fallback) {
+        return fallback == null
+                || Objects.equals(fallback.service().namespace(), target.service().namespace());
     }
 
     /** Null for backends that are no Service: there is nothing here that could serve them. */

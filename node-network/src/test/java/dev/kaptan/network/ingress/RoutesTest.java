@@ -2,10 +2,13 @@ package dev.kaptan.network.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.network.ingress.HostOwners.Offer;
+
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBackend;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBackendBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressTLS;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,13 +95,74 @@ class RoutesTest {
     @Test
     void withoutAMatchAndADefaultNothingIsFound() {
         var ingress = ingress("a", "1", "h", "Prefix /x");
-        assertThat(Routes.of(List.of(ingress)).find("h", "/y")).isNull();
-        assertThat(Routes.of(List.of(ingress)).find("other", "/x")).isNull();
+        assertThat(Routes.of(HostOwners.of(List.of(ingress))).find("h", "/y")).isNull();
+        assertThat(Routes.of(HostOwners.of(List.of(ingress))).find("other", "/x")).isNull();
         assertThat(Routes.NONE.find("h", "/x")).isNull();
     }
 
+    @ParameterizedTest
+    @CsvSource({"Prefix /", "Prefix /login", "Exact /login", "Prefix /other"})
+    void aNewerNamespaceGetsNoRequestForAHost(String rule) {
+        var older = in("z", ingress("z", "1", "shop.example", "Prefix /login"));
+        var newer = in("a", ingress("a", "2", "Shop.example", rule, "Prefix /login/form"));
+        newer.getSpec().setDefaultBackend(backend("-"));
+        var owners = HostOwners.of(List.of(newer, older));
+        for (var path : List.of("/login", "/login/form")) {
+            assertThat(Routes.of(owners).find("shop.example", path).service().namespace())
+                    .isEqualTo("z");
+        }
+        assertThat(owners.conflicts(newer)).containsExactly("shop.example");
+        assertThat(owners.conflicts(older)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop.example", "*.example", ","})
+    void aHostKeepsItsDefaultBackendAgainstOtherNamespaces(String newerHost) {
+        var older = in("z", ingress("z", "1", "shop.example", "Prefix /login"));
+        older.getSpec().setDefaultBackend(backend("-"));
+        var newer = in("a", ingress("a", "2", newerHost, "Prefix /"));
+        assertThat(found(List.of(newer, older), "shop.example", "/cart")).isEqualTo("-");
+    }
+
+    @Test
+    void oneNamespaceSharesAHostAndAllShareRulesWithoutOne() {
+        var all =
+                List.of(
+                        ingress("a", "1", "h", "Prefix /"),
+                        ingress("b", "2", "h", "Prefix /api"),
+                        ingress("c", "3", null, "Prefix /c"),
+                        in("other", ingress("d", "4", null, "Prefix /d")));
+        assertThat(found(all, "h", "/api")).isEqualTo("Prefix /api");
+        assertThat(found(all, "any", "/d")).isEqualTo("Prefix /d");
+        assertThat(all).flatMap(HostOwners.of(all)::conflicts).isEmpty();
+    }
+
+    @Test
+    void aHostHasTheCertificateOfItsNamespace() {
+        var older = in("z", ingress("z", "1", "shop.example", "Prefix /"));
+        var newer = in("a", ingress("a", "2", "blog.example", "Prefix /"));
+        newer.getSpec().setTls(List.of(new IngressTLS(List.of("shop.example", "*.example"), "s")));
+        var owners = HostOwners.of(List.of(newer, older));
+        var exact = new Offer<>("a", "shop.example", "newer");
+        var wildcard = new Offer<>("a", "*.example", "newer");
+        for (var host : List.of("shop.example", "*.example", Routes.ANY)) {
+            assertThat(
+                            owners.certificates(
+                                    List.of(new Offer<>("z", host, "older"), exact, wildcard)))
+                    .containsEntry("shop.example", "older")
+                    .containsEntry("blog.example", "newer");
+        }
+        assertThat(owners.certificates(List.of(exact))).isEmpty();
+        assertThat(owners.conflicts(newer)).containsExactly("shop.example");
+    }
+
+    private static Ingress in(String namespace, Ingress ingress) {
+        ingress.getMetadata().setNamespace(namespace);
+        return ingress;
+    }
+
     private static String found(List<Ingress> ingresses, String host, String path) {
-        return Routes.of(ingresses).find(host, path).service().name();
+        return Routes.of(HostOwners.of(ingresses)).find(host, path).service().name();
     }
 
     private static IngressBackend backend(String service) {
