@@ -8,12 +8,14 @@ import java.util.List;
  * What a container's processes may do.
  *
  * @param runAsUser null for the image's user
- * @param runAsGroup null for the group of the image's user; needs {@code runAsUser}
+ * @param runAsGroup null for the group of the image's user; needs {@code runAsUser} or {@code
+ *     runAsUsername}
  * @param capabilitiesAdd without the {@code CAP_} in front
  * @param capabilitiesDrop without the {@code CAP_} in front
  * @param seccompProfile {@code unconfined}, the JSON text of a profile, or null for the engine's
  * @param appArmorProfile {@code unconfined}, the name of a profile that the host's kernel has
  *     loaded, or null for the engine's
+ * @param runAsUsername a user of the image's {@code /etc/passwd}, used without {@code runAsUser}
  */
 public record SecurityContext(
         @Nullable Long runAsUser,
@@ -25,13 +27,14 @@ public record SecurityContext(
         List<String> capabilitiesDrop,
         boolean noNewPrivileges,
         @Nullable String seccompProfile,
-        @Nullable String appArmorProfile) {
+        @Nullable String appArmorProfile,
+        @Nullable String runAsUsername) {
 
     public SecurityContext {
         supplementalGroups = List.copyOf(supplementalGroups);
         capabilitiesAdd = List.copyOf(capabilitiesAdd);
         capabilitiesDrop = List.copyOf(capabilitiesDrop);
-        if (runAsGroup != null && runAsUser == null) {
+        if (runAsGroup != null && runAsUser == null && runAsUsername == null) {
             throw new IllegalArgumentException(
                     "runAsUser must be given with runAsGroup " + runAsGroup);
         }
@@ -58,6 +61,7 @@ public record SecurityContext(
                 capabilitiesDrop,
                 noNewPrivileges,
                 seccompProfile,
+                null,
                 null);
     }
 

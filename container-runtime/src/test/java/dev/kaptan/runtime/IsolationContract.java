@@ -214,7 +214,8 @@ public abstract class IsolationContract {
                         List.of(),
                         false,
                         null,
-                        "unconfined");
+                        "unconfined",
+                        null);
         String id = running(Specs.with(forever(), security));
         assertThat(sh(id, "cat /proc/self/attr/current 2>/dev/null || echo unconfined"))
                 .contains("unconfined");

@@ -90,8 +90,13 @@ final class Images {
         JsonNode config = config(answer);
         return read(
                 answer.getImage(),
-                emptyToNull(config.path("User").asText()),
+                emptyToNull(config.path("User").asText(user(answer.getImage()))),
                 emptyToNull(config.path("StopSignal").asText()));
+    }
+
+    /** From the CRI's own fields, for an engine that does not return the image's configuration. */
+    private static String user(dev.kaptan.cri.api.Cri.Image image) {
+        return image.hasUid() ? Long.toString(image.getUid().getValue()) : image.getUsername();
     }
 
     /** The OCI image's configuration: the CRI itself knows neither groups nor signals. */

@@ -62,6 +62,8 @@ final class SecurityRequest {
         }
         if (security.runAsUser() != null) {
             context.setRunAsUser(number(security.runAsUser()));
+        } else if (security.runAsUsername() != null) {
+            context.setRunAsUsername(security.runAsUsername());
         }
         if (security.runAsGroup() != null) {
             context.setRunAsGroup(number(security.runAsGroup()));

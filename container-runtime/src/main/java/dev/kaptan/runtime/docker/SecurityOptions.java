@@ -15,13 +15,11 @@ final class SecurityOptions {
     private SecurityOptions() {}
 
     static Optional<String> user(SecurityContext security) {
-        if (security.runAsUser() == null) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                security.runAsGroup() == null
-                        ? security.runAsUser().toString()
-                        : security.runAsUser() + ":" + security.runAsGroup());
+        var group = security.runAsGroup() == null ? "" : ":" + security.runAsGroup();
+        return Optional.ofNullable(security.runAsUser())
+                .map(String::valueOf)
+                .or(() -> Optional.ofNullable(security.runAsUsername()))
+                .map(user -> user + group);
     }
 
     static void apply(HostConfig config, SecurityContext security) {

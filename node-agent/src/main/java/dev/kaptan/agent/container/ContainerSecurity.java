@@ -13,15 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Merges the security contexts of Pod and container; the container's fields win. */
 final class ContainerSecurity {
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
-
     private final Pod pod;
     private final PodContainer container;
-    private final Image image;
+    private final ImageUser imageUser;
     private final SeccompProfiles seccompProfiles;
     private final PodSecurityContext ofPod;
     private final io.fabric8.kubernetes.api.model.SecurityContext own;
@@ -31,7 +28,7 @@ final class ContainerSecurity {
         this.seccompProfiles = seccompProfiles;
         this.pod = pod;
         this.container = container;
-        this.image = image;
+        this.imageUser = ImageUser.parse(image.user());
         var podContext = pod.getSpec().getSecurityContext();
         ofPod = podContext == null ? new PodSecurityContext() : podContext;
         var ownContext = container.spec().getSecurityContext();
@@ -46,8 +43,10 @@ final class ContainerSecurity {
         var group = own.getRunAsGroup() != null ? own.getRunAsGroup() : ofPod.getRunAsGroup();
         verifyNonRoot(user);
         var capabilities = own.getCapabilities();
+        // Runtimes take a group only together with a user.
+        var implied = user == null && group != null ? imageUser : null;
         return new SecurityContext(
-                user == null && group != null ? imageUser() : user,
+                implied instanceof ImageUser.Uid(long uid) ? Long.valueOf(uid) : user,
                 group,
                 groups(),
                 Boolean.TRUE.equals(own.getPrivileged()),
@@ -56,7 +55,8 @@ final class ContainerSecurity {
                 capabilities == null ? List.of() : capabilities.getDrop(),
                 Boolean.FALSE.equals(own.getAllowPrivilegeEscalation()),
                 seccomp(),
-                AppArmor.name(AppArmor.profile(own, ofPod)));
+                AppArmor.name(AppArmor.profile(own, ofPod)),
+                implied instanceof ImageUser.Name(String name) ? name : null);
     }
 
     private List<Long> groups() {
@@ -65,12 +65,6 @@ final class ContainerSecurity {
             groups.add(ofPod.getFsGroup());
         }
         return groups;
-    }
-
-    /** The image's user if it is a number; names mean nothing outside the image. */
-    private @Nullable Long imageUser() {
-        var name = image.user() == null ? "" : image.user().split(":", 2)[0];
-        return NUMBER.matcher(name).matches() ? Long.valueOf(name) : Long.valueOf(0);
     }
 
     private void verifyNonRoot(@Nullable Long user) {
@@ -85,14 +79,18 @@ final class ContainerSecurity {
             }
             return;
         }
-        var name = image.user() == null ? "" : image.user().split(":", 2)[0];
-        if (name.isEmpty() || name.equals("0") || name.equals("root")) {
-            throw violation("container has runAsNonRoot and image will run as root");
-        }
-        if (!NUMBER.matcher(name).matches()) {
-            throw violation(
-                    "container has runAsNonRoot and image has non-numeric user (%s), cannot verify user is non-root"
-                            .formatted(name));
+        switch (imageUser) {
+            case ImageUser.Name(String name) ->
+                    throw violation(
+                            "container has runAsNonRoot and image has non-numeric user (%s), cannot verify user is non-root"
+                                    .formatted(name));
+            case ImageUser.Uid(long uid) when uid == 0 ->
+                    throw violation("container has runAsNonRoot and image will run as root");
+            case ImageUser.Uid(long uid) when uid < 0 || uid > Integer.MAX_VALUE ->
+                    throw violation(
+                            "container has runAsNonRoot and image has an invalid user id (%d). (Must be 1-%d)"
+                                    .formatted(uid, Integer.MAX_VALUE));
+            case ImageUser.Uid _ -> {}
         }
     }
 
