@@ -2,6 +2,7 @@ package dev.kaptan.standalone;
 
 import static dev.kaptan.standalone.ClusterOptions.LOOPBACK;
 
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.standalone.join.ControlPlane;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.Subjects;
@@ -250,6 +251,11 @@ record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                             property("kaptan.agent.engine-dir", directory);
                     case NodeEngine.Simulated _ -> property("kaptan.agent.simulated", true);
                 });
+        if (!(options.engine() instanceof NodeEngine.Simulated)) {
+            var engine = EngineChoice.directory(options.dataDirectory());
+            arguments.add(
+                    property("kaptan.agent.pull-records-dir", EmbeddedEngine.pullRecords(engine)));
+        }
         if (index == 0 && !(options.engine() instanceof NodeEngine.Simulated)) {
             arguments.addAll(serviceProxy());
         }

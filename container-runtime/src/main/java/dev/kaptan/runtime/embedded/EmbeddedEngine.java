@@ -47,6 +47,11 @@ public final class EmbeddedEngine {
         return Files.exists(directory.resolve(EngineFiles.CONFIG));
     }
 
+    /** Where all nodes record their image pulls, also if the engine is Docker. */
+    public static Path pullRecords(Path directory) {
+        return directory.resolve(EngineFiles.PULL_RECORDS);
+    }
+
     /**
      * The range of all Pods of the engine's cluster: one that nothing else on the machine uses. It
      * is chosen at the first call and stays until the engine is removed.

@@ -9,6 +9,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +25,18 @@ record Removal(EngineFiles files) {
     /** What containerd calls the containers of its CRI. */
     private static final String NAMESPACE = "k8s.io";
 
+    /** What a cluster on Docker keeps in the directory, too. */
+    private static final Set<String> OF_ANY_ENGINE = Set.of(EngineFiles.PULL_RECORDS);
+
     void run() throws IOException {
+        var names =
+                children(files.directory()).stream()
+                        .map(each -> each.getFileName().toString())
+                        .toList();
+        if (!names.isEmpty() && OF_ANY_ENGINE.containsAll(names)) {
+            FileTrees.delete(files.directory()); // needs no root
+            return;
+        }
         new EngineProcess(files).stop();
         killContainers();
         removeShimSockets();

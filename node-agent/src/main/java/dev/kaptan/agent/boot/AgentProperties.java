@@ -44,6 +44,8 @@ import java.util.Map;
  *     manifests} in {@code dataDir} if absent
  * @param allowedUnsafeSysctls kernel parameters that Pods may set beside the safe ones, such as
  *     {@code net.core.somaxconn} or {@code kernel.msg*}; the kubelet's option of this name
+ * @param pullRecordsDir records which credentials pulled each image; agents that share an engine
+ *     need the same one. {@code image-pulls} in {@code dataDir} if absent
  */
 @ConfigurationProperties("kaptan.agent")
 public record AgentProperties(
@@ -68,7 +70,8 @@ public record AgentProperties(
         @DefaultValue("cluster.local") String clusterDomain,
         @Nullable String hostPortAddress,
         @Nullable Path staticPodPath,
-        @DefaultValue List<String> allowedUnsafeSysctls) {
+        @DefaultValue List<String> allowedUnsafeSysctls,
+        @Nullable Path pullRecordsDir) {
 
     private static final String UNIX = "unix://";
 
@@ -127,6 +130,10 @@ public record AgentProperties(
         return containerRuntimeEndpoint == null
                 ? null
                 : Path.of(containerRuntimeEndpoint.substring(UNIX.length()));
+    }
+
+    Path pullRecords() {
+        return pullRecordsDir == null ? dataDir.resolve("image-pulls") : pullRecordsDir;
     }
 
     String listenHost() {

@@ -17,6 +17,7 @@ import dev.kaptan.agent.csi.CsiVolumes;
 import dev.kaptan.agent.device.PodDevices;
 import dev.kaptan.agent.environment.Environment;
 import dev.kaptan.agent.image.ImagePuller;
+import dev.kaptan.agent.image.PullRecords;
 import dev.kaptan.agent.image.PulledImages;
 import dev.kaptan.agent.node.HostMemory;
 import dev.kaptan.agent.pressure.Evictions;
@@ -118,8 +119,10 @@ class WorkerConfiguration {
             ContainerRuntime runtime,
             References references,
             PulledImages pulled,
+            AgentProperties properties,
             InstantSource clock) {
-        return new ImagePuller(runtime, references, pulled, clock);
+        var records = new PullRecords(runtime, properties.pullRecords());
+        return new ImagePuller(runtime, references, pulled, records, clock);
     }
 
     @Bean

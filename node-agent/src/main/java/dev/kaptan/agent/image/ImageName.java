@@ -4,6 +4,8 @@ import java.util.regex.Pattern;
 
 /** An image reference as users write it. */
 record ImageName(String text) {
+    static final String DOCKER_HUB = "docker.io";
+
     /** Repeated by {@code *+}, as {@code *} takes a piece of the stack for each part. */
     private static final Pattern REFERENCE =
             Pattern.compile(
@@ -17,13 +19,30 @@ record ImageName(String text) {
         return REFERENCE.matcher(text).matches();
     }
 
-    /** The registry's host; Docker Hub's index if the reference names none. */
+    /** The registry's host and port; {@code docker.io} if the reference names none. */
     String registry() {
-        int slash = text.indexOf('/');
-        var first = slash < 0 ? "" : text.substring(0, slash);
-        return first.contains(".") || first.contains(":") || first.equals("localhost")
-                ? first
-                : "docker.io";
+        return hasRegistry() ? canonical(text.substring(0, text.indexOf('/'))) : DOCKER_HUB;
+    }
+
+    /** Docker Hub has two names. */
+    static String canonical(String registry) {
+        return registry.equals("index." + DOCKER_HUB) ? DOCKER_HUB : registry;
+    }
+
+    private boolean hasRegistry() {
+        var first = text.substring(0, Math.max(0, text.indexOf('/')));
+        return first.contains(".") || first.contains(":") || first.equals("localhost");
+    }
+
+    /** The repository within its registry, without tag and digest: {@code /library/nginx}. */
+    String path() {
+        var path = text.substring(hasRegistry() ? text.indexOf('/') + 1 : 0).split("[:@]", 2)[0];
+        return (registry().equals(DOCKER_HUB) && !path.contains("/") ? "/library/" : "/") + path;
+    }
+
+    /** The same for all references to one repository: {@code docker.io/library/nginx}. */
+    String repository() {
+        return registry() + path();
     }
 
     /** Without a tag, or with the tag {@code latest}, an image is pulled always by default. */

@@ -12,24 +12,29 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** Ensures that the image of a container is on the node. */
+/** Ensures that the image of a container is on the node, and that its Pod may use it. */
 public final class ImagePuller {
     private static final String PULL_FAILED = "ErrImagePull";
 
     private final ContainerRuntime runtime;
     private final PullSecrets secrets;
     private final PulledImages pulled;
+    private final PullRecords records;
     private final InstantSource clock;
 
     public ImagePuller(
             ContainerRuntime runtime,
             References references,
             PulledImages pulled,
+            PullRecords records,
             InstantSource clock) {
         this.pulled = pulled;
+        this.records = records;
         this.runtime = runtime;
         this.secrets = new PullSecrets(references);
         this.clock = clock;
@@ -62,7 +67,7 @@ public final class ImagePuller {
         }
         var policy = policy(pullPolicy, name);
         var present = policy.equals("Always") ? null : runtime.image(name.text());
-        if (present != null) {
+        if (present != null && records.allows(present, () -> secrets.credentials(pod, name))) {
             events.accept(
                     "Pulled",
                     "Container image \"%s\" already present on machine".formatted(name.text()));
@@ -91,7 +96,7 @@ public final class ImagePuller {
             var before =
                     runtime.images().stream()
                             .collect(Collectors.toMap(Image::id, Image::tags, (a, b) -> a));
-            var image = runtime.pullImage(name.text(), secrets.credentials(pod, name));
+            var image = pullWithKeyring(pod, name, before.keySet());
             pulled.pulled(image, before.get(image.id()));
             var took = Duration.between(start, clock.instant());
             events.accept(
@@ -106,6 +111,27 @@ public final class ImagePuller {
                             : PULL_FAILED;
             throw ImageException.of(reason, String.valueOf(failure.getMessage()));
         }
+    }
+
+    /** Tries each matching credential, and pulls anonymously only if there is none. */
+    private Image pullWithKeyring(Pod pod, ImageName name, Set<String> before) {
+        var keyring = secrets.credentials(pod, name);
+        if (keyring.isEmpty()) {
+            return records.pull(name, null, before);
+        }
+        var failures = new LinkedHashSet<String>();
+        for (var credential : keyring) {
+            try {
+                return records.pull(name, credential, before);
+            } catch (RuntimeFailure failure) {
+                if (failure.kind() == RuntimeFailure.Kind.INVALID_IMAGE_NAME
+                        || failure.kind() == RuntimeFailure.Kind.ENGINE_UNAVAILABLE) {
+                    throw failure;
+                }
+                failures.add(String.valueOf(failure.getMessage()));
+            }
+        }
+        throw ImageException.of(PULL_FAILED, String.join("; ", failures));
     }
 
     private static String text(Duration took) {

@@ -7,17 +7,25 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 
-/** Finds credentials for a registry in a Pod's {@code imagePullSecrets}. */
+/** The keyring of a Pod: the credentials in its {@code imagePullSecrets}. */
 final class PullSecrets {
-    private static final String DOCKER_HUB = "docker.io";
+    private static final Logger LOG = LoggerFactory.getLogger(PullSecrets.class);
+
+    /** The address by which Docker knows the credentials of Docker Hub. */
+    private static final String DOCKER_HUB_INDEX = "https://index.docker.io/v1/";
 
     /** What Secrets hold by their type; those of other types are none of a registry. */
     private static final Map<String, String> KEYS =
@@ -25,53 +33,69 @@ final class PullSecrets {
                     "kubernetes.io/dockerconfigjson", ".dockerconfigjson",
                     "kubernetes.io/dockercfg", ".dockercfg");
 
+    private record Match(RegistryPattern pattern, PullCredential credential) {}
+
     private final References references;
 
     PullSecrets(References references) {
         this.references = references;
     }
 
-    @Nullable RegistryCredentials credentials(Pod pod, ImageName image) {
+    /**
+     * All credentials for an image in the order to try them: the most specific first, then as the
+     * Pod lists its Secrets. Missing and malformed Secrets are skipped.
+     */
+    List<PullCredential> credentials(Pod pod, ImageName image) {
+        var namespace = pod.getMetadata().getNamespace();
+        var matches = new ArrayList<Match>();
         for (var reference : pod.getSpec().getImagePullSecrets()) {
-            var secret = references.secret(pod.getMetadata().getNamespace(), reference.getName());
-            var found = secret == null ? null : find(secret, image.registry());
-            if (found != null) {
-                return found;
+            var name = reference.getName();
+            var secret = name == null || name.isEmpty() ? null : references.secret(namespace, name);
+            if (secret != null) {
+                var id = namespace + "/" + name + "/" + secret.getMetadata().getUid();
+                matches.addAll(matches(id, secret, image));
             }
         }
-        return null;
+        return matches.stream()
+                .sorted(Comparator.comparing(Match::pattern, RegistryPattern.MOST_SPECIFIC_FIRST))
+                .map(Match::credential)
+                .distinct()
+                .toList();
     }
 
-    private static @Nullable RegistryCredentials find(Secret secret, String registry) {
-        for (var entry : auths(secret).entrySet()) {
-            if (host(entry.getKey()).equals(registry)
-                    && entry.getValue() instanceof Map<?, ?> auth) {
-                return credentials(auth, entry.getKey());
-            }
+    private static List<Match> matches(String id, Secret secret, ImageName image) {
+        var server =
+                image.registry().equals(ImageName.DOCKER_HUB) ? DOCKER_HUB_INDEX : image.registry();
+        var matches = new ArrayList<Match>();
+        try {
+            auths(secret)
+                    .forEach((key, value) -> {
+                        var pattern = RegistryPattern.parse(String.valueOf(key));
+                        var credentials =
+                                pattern.matches(image) && value instanceof Map<?, ?> auth
+                                        ? credentials(auth, server)
+                                        : null;
+                        if (credentials != null) {
+                            matches.add(new Match(pattern, new PullCredential(id, credentials)));
+                        }
+                    });
+        } catch (JacksonException | IllegalArgumentException malformed) {
+            // The exception's message may quote a password.
+            LOG.warn("the image pull Secret {} is malformed", id);
         }
-        return null;
-    }
-
-    private static Map<?, ?> authsOf(Map<?, ?> config) {
-        return config.get("auths") instanceof Map<?, ?> auths ? auths : config;
+        return matches;
     }
 
     /** {@code .dockerconfigjson} nests the registries in {@code auths}, {@code .dockercfg} not. */
-    private static Map<String, Object> auths(Secret secret) {
+    private static Map<?, ?> auths(Secret secret) {
         var data = secret.getData() == null ? Map.<String, String>of() : secret.getData();
         var encoded = data.get(KEYS.getOrDefault(String.valueOf(secret.getType()), ""));
-        var found = new LinkedHashMap<String, Object>();
-        if (encoded != null) {
-            var json = Base64.getDecoder().decode(encoded);
-            authsOf(JsonMapper.shared().readValue(json, Map.class))
-                    .forEach((key, value) -> found.put(String.valueOf(key), value));
+        if (encoded != null
+                && JsonMapper.shared().readValue(Base64.getDecoder().decode(encoded), Object.class)
+                        instanceof Map<?, ?> config) {
+            return config.get("auths") instanceof Map<?, ?> auths ? auths : config;
         }
-        return found;
-    }
-
-    private static String host(String server) {
-        var host = server.replaceFirst("^https?://", "").replaceFirst("/.*$", "");
-        return host.equals("index.docker.io") ? DOCKER_HUB : host;
+        return Map.of();
     }
 
     private static @Nullable RegistryCredentials credentials(Map<?, ?> auth, String server) {

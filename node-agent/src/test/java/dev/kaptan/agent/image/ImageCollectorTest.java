@@ -50,7 +50,13 @@ class ImageCollectorTest {
     }
 
     private Image pull(String reference) {
-        var puller = new ImagePuller(runtime, new NoReferences(), pulled, () -> now);
+        var puller =
+                new ImagePuller(
+                        runtime,
+                        new NoReferences(),
+                        pulled,
+                        new PullRecords(runtime, directory.resolve("image-pulls")),
+                        () -> now);
         var container = Pods.container("app");
         container.setImage(reference);
         container.setImagePullPolicy("Always");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.agent.image.ImageException;
 import dev.kaptan.agent.image.ImagePuller;
+import dev.kaptan.agent.image.PullRecords;
 import dev.kaptan.agent.image.PulledImages;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.NoReferences;
@@ -52,6 +53,7 @@ class ImageVolumesTest {
                         runtime,
                         new NoReferences(),
                         new PulledImages(directory.resolve("pulled-images")),
+                        new PullRecords(runtime, directory.resolve("image-pulls")),
                         InstantSource.system());
         images =
                 new ImageVolumes(

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.agent.csi.DriverWorld;
 import dev.kaptan.agent.image.ImagePuller;
+import dev.kaptan.agent.image.PullRecords;
 import dev.kaptan.agent.image.PulledImages;
 import dev.kaptan.agent.reference.ConfigException;
 import dev.kaptan.agent.reference.PodAddresses;
@@ -99,7 +100,12 @@ class PodVolumesTest {
         var pulled = new PulledImages(data.resolve("pulled-images"));
         return new ImageVolumes(
                 runtime,
-                new ImagePuller(runtime, references, pulled, clock),
+                new ImagePuller(
+                        runtime,
+                        references,
+                        pulled,
+                        new PullRecords(runtime, data.resolve("image-pulls")),
+                        clock),
                 directories,
                 data.resolve("images"),
                 any -> true);
