@@ -217,8 +217,7 @@ public abstract class IsolationContract {
                         "unconfined",
                         null);
         String id = running(Specs.with(forever(), security));
-        assertThat(sh(id, "cat /proc/self/attr/current 2>/dev/null || echo unconfined"))
-                .contains("unconfined");
+        assertThat(sh(id, "cat /proc/self/attr/current || echo unconfined")).contains("unconfined");
     }
 
     @Test

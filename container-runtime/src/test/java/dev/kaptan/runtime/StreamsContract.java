@@ -331,7 +331,10 @@ public abstract class StreamsContract {
 
     @Test
     void execRunsAsTheContainersNamedUserAndGroup() {
-        var security = new SecurityContext(null, 2345L, List.of(), false, false, List.of(), List.of(), false, null, null, "nobody");
+        var security =
+                new SecurityContext(
+                        null, 2345L, List.of(), false, false, List.of(), List.of(), false, null,
+                        null, "nobody");
         String id = running(Specs.with(spec(List.of("sleep", "600")), security));
         var result = runtime.exec(id, List.of("sh", "-c", "id -u; id -g"), Duration.ofMinutes(1));
         assertThat(result.text()).isEqualTo("65534\n2345\n");

@@ -5,23 +5,21 @@ import dev.kaptan.runtime.adapter.Execution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The engine's programs from the machine's own package mirror, through apt, which checks their
- * signatures. They are unpacked, not installed: neither dpkg's records nor the system's folders
- * change.
+ * Programs from the machine's own package mirror, through apt, which checks their signatures. They
+ * are unpacked, not installed: neither dpkg's records nor the system's folders change.
  */
 final class DebianPackages {
-
-    private static final List<String> ENGINE =
-            List.of("containerd", "runc", "containernetworking-plugins");
 
     /** A line of {@code APT::Status-Fd} (apt's README.progress-reporting), with the percentage. */
     private static final Pattern STATUS = Pattern.compile("dlstatus:[^:]*:(\\d+)\\b.*");
@@ -29,11 +27,17 @@ final class DebianPackages {
     /** A line of {@code --print-uris}: address, file, size and digest. */
     private static final Pattern FILE = Pattern.compile("'[^']+' (\\S+\\.deb) \\d+ .*");
 
+    /** A line of {@code apt-cache policy}. */
+    private static final Pattern CANDIDATE = Pattern.compile(" +Candidate: (\\d\\S*)");
+
     private static final int STEP = 20;
 
     private final Path work;
     private final Consumer<String> progress;
     private final List<String> settings;
+
+    /** The options for package lists of our own; empty while those of the host are used. */
+    private List<String> lists = List.of();
 
     /**
      * @param work for what is fetched; a later call goes on with what it finds there
@@ -57,52 +61,106 @@ final class DebianPackages {
     }
 
     /**
-     * Unpacks the packages below a directory.
+     * Unpacks the engine's packages below a directory.
      *
      * @param home where that directory will be when the programs run
      */
     void unpackInto(Path target, Path home) throws IOException {
-        for (var folder : List.of("archives/partial", "lists/partial")) {
-            Files.createDirectories(work.resolve(folder));
-        }
-        for (var archive : wanted(fetch())) {
-            var file = work.resolve("archives").resolve(archive).toString();
-            Failures.requireUnpacked(Execution.of("dpkg-deb", "-x", file, target.toString()), home);
-        }
-        if (!Programs.machineHasIptables()) {
-            writeIptables(target, home);
+        unpackEngine(!Programs.machineHasIptables(), target, home);
+    }
+
+    void unpackEngine(boolean withIptables, Path target, Path home) throws IOException {
+        unpack(PackageSet.engine(withIptables), target, home);
+        if (withIptables) {
+            Wrappers.write(target.resolve("bin/iptables"), target, home);
         }
     }
 
-    /**
-     * The machine's lists of packages may be missing or name files that the mirror has no more.
-     * Returns the options for the lists that were right.
-     */
-    private List<String> fetch() {
-        if (apt(List.of(), install()).succeeded()) {
-            return List.of();
+    /** Unpacks packages below a directory, and records their versions there. */
+    void unpack(PackageSet packages, Path target, Path home) throws IOException {
+        createFolders();
+        fetch(packages);
+        var archives = wanted(packages);
+        for (var archive : archives) {
+            var file = work.resolve("archives").resolve(archive).toString();
+            Failures.requireUnpacked(Execution.of("dpkg-deb", "-x", file, target.toString()), home);
         }
-        var lists = List.of("-o", "Dir::State::lists=" + work.resolve("lists"));
+        new PackageDirectory(target).record(archives);
+    }
+
+    private void createFolders() throws IOException {
+        for (var folder : List.of("archives/partial", "lists/partial")) {
+            Files.createDirectories(work.resolve(folder));
+        }
+    }
+
+    /** The machine's lists of packages may be missing or name files that the mirror has no more. */
+    private void fetch(PackageSet packages) throws IOException {
+        var result = download(packages);
+        if (!result.succeeded() && lists.isEmpty()) {
+            var refresh = refreshLists();
+            result = refresh.succeeded() ? download(packages) : refresh;
+        }
+        if (!result.succeeded()) {
+            throw Failures.notFetched(packages, result, work);
+        }
+    }
+
+    private Execution download(PackageSet packages) {
+        return apt("apt-get", lists, install(packages), new Steps(packages));
+    }
+
+    /** Fetches package lists of our own, which all later calls use if this succeeds. */
+    Execution refreshLists() throws IOException {
+        createFolders();
+        var own = List.of("-o", "Dir::State::lists=" + work.resolve("lists"));
         progress.accept("asking the package mirror what it has");
-        var update = apt(lists, List.of("-o", "APT::Update::Error-Mode=any", "update"));
-        var second = update.succeeded() ? apt(lists, install()) : update;
-        if (!second.succeeded()) {
-            throw Failures.notFetched(second, work);
+        var update =
+                apt(
+                        "apt-get",
+                        own,
+                        List.of("-o", "APT::Update::Error-Mode=any", "update"),
+                        line -> {});
+        if (update.succeeded()) {
+            lists = own;
         }
-        return lists;
+        return update;
+    }
+
+    /**
+     * The versions that apt would install, by package; needs no network. Omits unknown packages.
+     */
+    Map<String, String> candidates(Collection<String> names) {
+        var arguments = Stream.concat(Stream.of("policy"), names.stream()).toList();
+        var candidates = new HashMap<String, String>();
+        var name = "";
+        for (var line : apt("apt-cache", lists, arguments, line -> {}).lines()) {
+            var candidate = CANDIDATE.matcher(line);
+            if (candidate.matches()) {
+                candidates.put(name, candidate.group(1));
+            } else if (!line.startsWith(" ") && line.endsWith(":")) {
+                name = line.substring(0, line.indexOf(':'));
+            }
+        }
+        return candidates;
+    }
+
+    static boolean isOlder(String version, String other) {
+        return !version.equals(other)
+                && Execution.of("dpkg", "--compare-versions", version, "lt", other).succeeded();
     }
 
     /**
      * The names of the files that belong together. Those of an older release may lie beside them,
      * from an attempt that was broken off: apt would fetch none of these where it found no files.
      */
-    private List<String> wanted(List<String> lists) {
+    private List<String> wanted(PackageSet packages) {
         var options = new ArrayList<>(lists);
         options.addAll(List.of("-o", "Dir::Cache::archives=" + work.resolve("none")));
         options.add("--print-uris");
-        var printed = apt(options, install());
+        var printed = apt("apt-get", options, install(packages), line -> {});
         if (!printed.succeeded()) {
-            throw Failures.notFetched(printed, work);
+            throw Failures.notFetched(packages, printed, work);
         }
         return files(printed.lines());
     }
@@ -115,7 +173,7 @@ final class DebianPackages {
                 .toList();
     }
 
-    private static List<String> install() {
+    private static List<String> install(PackageSet packages) {
         var command =
                 new ArrayList<>(
                         List.of(
@@ -125,10 +183,7 @@ final class DebianPackages {
                                 "--reinstall",
                                 "--no-install-recommends",
                                 "--allow-change-held-packages"));
-        command.addAll(ENGINE);
-        if (!Programs.machineHasIptables()) {
-            command.add("iptables");
-        }
+        command.addAll(packages.names());
         return command;
     }
 
@@ -136,11 +191,12 @@ final class DebianPackages {
      * Nothing is installed, so apt's locks, which an upgrade of the system may hold, are not
      * needed.
      */
-    private Execution apt(List<String> options, List<String> arguments) {
+    private Execution apt(
+            String program, List<String> options, List<String> arguments, Consumer<String> onLine) {
         var command =
                 new ArrayList<>(
                         List.of(
-                                "apt-get",
+                                program,
                                 "-o",
                                 "Debug::NoLocking=1",
                                 "-o",
@@ -166,39 +222,25 @@ final class DebianPackages {
         settings.forEach(setting -> command.addAll(List.of("-o", setting)));
         command.addAll(options);
         command.addAll(arguments);
-        return Execution.of(Map.of("DEBIAN_FRONTEND", "noninteractive"), new Steps(), command);
+        return Execution.of(Map.of("DEBIAN_FRONTEND", "noninteractive"), onLine, command);
     }
 
     /** Tells how far a download is, in steps. */
     private final class Steps implements Consumer<String> {
+        private final PackageSet packages;
         private int told = -STEP;
+
+        Steps(PackageSet packages) {
+            this.packages = packages;
+        }
 
         @Override
         public void accept(String line) {
             var status = STATUS.matcher(line);
             if (status.matches() && Integer.parseInt(status.group(1)) >= told + STEP) {
                 told = Integer.parseInt(status.group(1));
-                progress.accept("fetching a container engine (35 MB): " + told + " %");
+                progress.accept("fetching " + packages.description() + ": " + told + " %");
             }
         }
-    }
-
-    /**
-     * The package leaves the program's usual name to the alternatives system, and its libraries are
-     * not where the linker looks.
-     */
-    private static void writeIptables(Path target, Path home) throws IOException {
-        var bin = Files.createDirectories(target.resolve("bin"));
-        var script = bin.resolve("iptables");
-        Files.writeString(
-                script,
-                """
-                #!/bin/sh
-                root='%s'
-                for extensions in "$root"/usr/lib/*/xtables; do :; done
-                LD_LIBRARY_PATH=${extensions%%/*} XTABLES_LIBDIR=$extensions exec "$root/usr/sbin/xtables-nft-multi" iptables "$@"
-                """
-                        .formatted(home.toString().replace("'", "'\\''")));
-        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 }

@@ -30,6 +30,7 @@ public final class EmbeddedEngine {
     private final EngineSettings settings;
     private final EngineFiles files;
     private final EngineProcess process;
+    private final EngineLog log;
 
     /**
      * Changes nothing yet.
@@ -40,6 +41,7 @@ public final class EmbeddedEngine {
         this.settings = settings;
         this.files = new EngineFiles(settings.directory());
         this.process = new EngineProcess(files);
+        this.log = new EngineLog(files.log());
     }
 
     /** Whether an engine was started in this directory and not removed. */
@@ -111,7 +113,7 @@ public final class EmbeddedEngine {
      * @throws RuntimeFailure {@code ENGINE_UNAVAILABLE} with one line that says what to do
      */
     public void start(Consumer<String> progress) throws InterruptedException {
-        try {
+        try (var _ = DirectoryLock.acquire(files.directory())) {
             var programs = new Installation(settings, progress).programs();
             prepare(programs);
             var snapshotter = OverlayTrial.below(files.directory());
@@ -125,7 +127,7 @@ public final class EmbeddedEngine {
             if (process.find().isEmpty() || !process.answers() || !config.equals(written())) {
                 process.stop();
                 Files.writeString(files.config(), config);
-                process.start(programs);
+                process.start(programs, System.getenv());
             }
             new BuiltInImages(programs, files).load();
         } catch (IOException e) {
@@ -148,6 +150,15 @@ public final class EmbeddedEngine {
 
     private String written() throws IOException {
         return Files.exists(files.config()) ? Files.readString(files.config()) : "";
+    }
+
+    /** Keeps containerd's log within its limit. */
+    void rotateLog() {
+        try {
+            log.rotateIfFull();
+        } catch (IOException e) {
+            LOG.debug("containerd's log was not rotated", e);
+        }
     }
 
     public boolean isRunning() {

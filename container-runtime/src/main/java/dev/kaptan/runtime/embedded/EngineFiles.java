@@ -15,6 +15,9 @@ record EngineFiles(Path directory) {
     private static final int LONGEST_SOCKET = 107;
 
     static final String CONFIG = "config.toml";
+    static final String PROGRAMS = "programs";
+    static final String TOOLS = "tools";
+    static final String UPDATE = "update";
     static final String PULL_RECORDS = "image-pulls";
     static final String POD_RANGE = "cluster-cidr";
 

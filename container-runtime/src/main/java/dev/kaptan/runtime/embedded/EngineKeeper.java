@@ -57,6 +57,7 @@ public final class EngineKeeper implements AutoCloseable {
             while (true) {
                 boolean runs = engine.isRunning() && tried.getCount() == 0 || start();
                 tried.countDown();
+                engine.rotateLog();
                 Thread.sleep(runs ? LOOK : retry);
             }
         } catch (InterruptedException closed) {

@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /**
  * The containerd of an engine. It has a session of its own and outlives the process that started
@@ -58,8 +60,22 @@ final class EngineProcess {
     }
 
     private static List<String> commandLine(long pid) {
+        return strings(pid, "cmdline");
+    }
+
+    /** What a process was started with, such as the proxy variables. */
+    static Map<String, String> environment(ProcessHandle process) {
+        return strings(process.pid(), "environ").stream()
+                .map(variable -> variable.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .collect(
+                        Collectors.toMap(
+                                parts -> parts[0], parts -> parts[1], (first, second) -> first));
+    }
+
+    private static List<String> strings(long pid, String file) {
         try {
-            var bytes = Files.readAllBytes(Path.of("/proc/" + pid + "/cmdline"));
+            var bytes = Files.readAllBytes(Path.of("/proc/" + pid, file));
             return Arrays.asList(new String(bytes, StandardCharsets.UTF_8).split("\0"));
         } catch (IOException e) {
             return List.of();
@@ -67,7 +83,9 @@ final class EngineProcess {
     }
 
     /** Returns when it serves. */
-    void start(Programs programs) throws IOException, InterruptedException {
+    void start(Programs programs, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        new EngineLog(files.log()).rotate();
         Files.deleteIfExists(files.socket());
         var builder =
                 new ProcessBuilder(
@@ -77,8 +95,10 @@ final class EngineProcess {
                                 files.config().toString())
                         .directory(files.directory().toFile())
                         .redirectErrorStream(true)
-                        .redirectOutput(files.log().toFile())
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile()))
                         .redirectInput(Path.of("/dev/null").toFile());
+        builder.environment().clear();
+        builder.environment().putAll(environment);
         builder.environment().put("PATH", programs.searchPath());
         awaitService(builder.start());
     }

@@ -27,7 +27,8 @@ public record EngineSettings(
 
     /** The usual ones, with the programs below the directory. */
     public static EngineSettings of(Path directory, List<String> nodes) {
-        return new EngineSettings(directory, directory.resolve("programs"), List.of(), nodes);
+        return new EngineSettings(
+                directory, directory.resolve(EngineFiles.PROGRAMS), List.of(), nodes);
     }
 
     /** The same, with programs that stay when the engine is removed. */

@@ -18,12 +18,12 @@ final class Failures {
         return RuntimeFailure.of(Kind.ENGINE_UNAVAILABLE, message);
     }
 
-    static RuntimeFailure notFetched(Execution apt, Path directory) {
+    static RuntimeFailure notFetched(PackageSet packages, Execution apt, Path directory) {
         return isDiskFull(apt)
                 ? diskFull(directory)
                 : unavailable(
-                        "a container engine cannot be fetched from the package mirror (%s): it is tried again until the mirror answers"
-                                .formatted(apt.reason()));
+                        "%s cannot be fetched from the package mirror (%s): it is tried again until the mirror answers"
+                                .formatted(packages.description(), apt.reason()));
     }
 
     static RuntimeFailure notFetched(Archive archive, IOException e, Path directory) {

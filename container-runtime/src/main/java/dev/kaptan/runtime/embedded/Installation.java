@@ -3,7 +3,6 @@ package dev.kaptan.runtime.embedded;
 import dev.kaptan.runtime.host.FileTrees;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,10 +46,9 @@ final class Installation {
     }
 
     private Programs unpack(Path target) throws IOException {
-        var scratch = beside(target, ".new");
-        var fetched = beside(target, ".fetched");
-        FileTrees.delete(scratch);
-        Files.createDirectories(scratch);
+        var directory = new PackageDirectory(target);
+        var scratch = directory.stage();
+        var fetched = directory.downloads();
         if (scratch.toFile().getUsableSpace() < NEEDED_BYTES) {
             FileTrees.delete(scratch);
             throw Failures.diskFull(target);
@@ -62,20 +60,15 @@ final class Installation {
                 new ReleaseArchives(settings.archives(), fetched, progress)
                         .unpackInto(scratch, target);
             }
-            FileTrees.delete(target);
-            Files.move(scratch, target);
+            directory.swap();
         } finally {
             FileTrees.delete(scratch);
         }
-        FileTrees.delete(fetched);
+        directory.cleanUp();
         return Programs.below(target)
                 .orElseThrow(() ->
                         Failures.unavailable(
                                 "what was unpacked in %s lacks containerd, its shim, ctr, runc, iptables or a CNI plug-in"
                                         .formatted(target)));
-    }
-
-    private static Path beside(Path target, String suffix) {
-        return target.resolveSibling(target.getFileName() + suffix);
     }
 }

@@ -48,7 +48,11 @@ record Programs(
     }
 
     static boolean machineHasIptables() {
-        return find("iptables", machines()) != null;
+        return machineHas("iptables");
+    }
+
+    static boolean machineHas(String program) {
+        return find(program, machines()) != null;
     }
 
     private static List<Path> machines() {

@@ -26,7 +26,8 @@ record Removal(EngineFiles files) {
     private static final String NAMESPACE = "k8s.io";
 
     /** What a cluster on Docker keeps in the directory, too. */
-    private static final Set<String> OF_ANY_ENGINE = Set.of(EngineFiles.PULL_RECORDS);
+    private static final Set<String> OF_ANY_ENGINE =
+            Set.of(EngineFiles.PULL_RECORDS, EngineFiles.TOOLS, EngineFiles.UPDATE);
 
     void run() throws IOException {
         var names =

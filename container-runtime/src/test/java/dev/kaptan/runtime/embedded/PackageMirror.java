@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -24,6 +25,18 @@ final class PackageMirror implements AutoCloseable {
 
     private static final int PROGRAM_BYTES = 300_000;
 
+    /** The programs of each package. */
+    private static final Map<String, List<String>> PACKAGES =
+            Map.of(
+                    "containerd", List.of("containerd", "containerd-shim-runc-v2", "ctr"),
+                    "runc", List.of("runc"),
+                    "containernetworking-plugins",
+                            List.of("cni/bridge", "cni/host-local", "cni/portmap", "cni/loopback"),
+                    "iptables", List.of("xtables-nft-multi"),
+                    "nftables", List.of("nft"),
+                    "iproute2", List.of("ip", "bridge"));
+
+    private final Path directory;
     private final Path files;
     private final HttpServer server;
 
@@ -34,15 +47,21 @@ final class PackageMirror implements AutoCloseable {
     final Queue<String> ranges = new ConcurrentLinkedQueue<>();
 
     PackageMirror(Path directory) throws Exception {
+        this.directory = directory;
         files = Files.createDirectories(directory.resolve("mirror"));
-        var index = new StringBuilder();
-        for (var name : List.of("containerd", "runc", "containernetworking-plugins", "iptables")) {
-            index.append(pack(directory.resolve(name), name));
-        }
-        Files.writeString(files.resolve("Packages"), index);
+        publish("1", "exit 0");
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
+    }
+
+    /** Replaces all packages. Each program prints its name and version, then runs a shell line. */
+    void publish(String version, String line) throws Exception {
+        var index = new StringBuilder();
+        for (var name : PACKAGES.keySet()) {
+            index.append(pack(directory.resolve(name), name, version, line));
+        }
+        Files.writeString(files.resolve("Packages"), index);
     }
 
     /** Settings with which apt knows this mirror and nothing else. */
@@ -62,23 +81,30 @@ final class PackageMirror implements AutoCloseable {
     }
 
     /** Returns the package's part of the index. */
-    private String pack(Path tree, String name) throws Exception {
+    private String pack(Path tree, String name, String version, String line) throws Exception {
         var control =
                 """
                 Package: %s
-                Version: 1
+                Version: %s
                 Architecture: all
                 Maintainer: nobody <nobody@example.com>
                 Description: for a test
                 """
-                        .formatted(name);
+                        .formatted(name, version);
         Files.writeString(
                 Files.createDirectories(tree.resolve("DEBIAN")).resolve("control"), control);
         var program = new byte[PROGRAM_BYTES];
         new Random(name.hashCode()).nextBytes(program);
-        Files.write(Files.createDirectories(tree.resolve("usr/bin")).resolve(name), program);
+        Files.write(Files.createDirectories(tree.resolve("usr/share")).resolve(name), program);
+        for (var each : PACKAGES.get(name)) {
+            var script = tree.resolve("usr/bin").resolve(each);
+            Files.createDirectories(script.getParent());
+            Files.writeString(script, "#!/bin/sh\necho %s %s\n%s\n".formatted(each, version, line));
+            assertThat(script.toFile().setExecutable(true)).isTrue();
+        }
         var archive = files.resolve(name + "_1_all.deb");
-        var packed = Execution.of("dpkg-deb", "--build", tree.toString(), archive.toString());
+        var packed =
+                Execution.of("dpkg-deb", "-Znone", "--build", tree.toString(), archive.toString());
         assertThat(packed.succeeded()).as(packed.reason()).isTrue();
         var digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(archive));
         return control

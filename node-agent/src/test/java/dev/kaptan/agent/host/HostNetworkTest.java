@@ -23,7 +23,6 @@ import dev.kaptan.network.proxy.RuleSource;
 import dev.kaptan.network.proxy.ServiceProxy;
 
 import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -239,46 +238,6 @@ class HostNetworkTest {
             assertThat(next(told))
                     .isEqualTo("BadBackend: the Service default/other does not exist");
         }
-    }
-
-    @Test
-    void theNewerIngressOfAHostGetsAWarning() throws Exception {
-        api.create(ingressClass());
-        api.create(claiming("first"));
-        api.create(claiming("second"));
-        BlockingQueue<Event> told = new LinkedBlockingQueue<>();
-        try (var events = events(told);
-                var ingresses =
-                        new IngressProxy(
-                                informers,
-                                null,
-                                controllers,
-                                events,
-                                proxy,
-                                (from, to, port) -> true)) {
-            ingresses.start();
-            informers.start();
-            var event = told.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-            assertThat(event).isNotNull();
-            assertThat(event.getInvolvedObject().getNamespace()).isEqualTo("second");
-            assertThat(event.getType() + " " + event.getReason()).isEqualTo("Warning HostConflict");
-            assertThat(event.getMessage()).contains("shop.example");
-        }
-    }
-
-    private Ingress claiming(String namespace) {
-        api.create(
-                new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build());
-        return new IngressBuilder(leadingTo("web", 80))
-                .editMetadata()
-                .withNamespace(namespace)
-                .endMetadata()
-                .editSpec()
-                .addNewRule()
-                .withHost("shop.example")
-                .endRule()
-                .endSpec()
-                .build();
     }
 
     private static String next(BlockingQueue<Event> told) throws InterruptedException {

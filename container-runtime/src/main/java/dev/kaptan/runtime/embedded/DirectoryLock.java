@@ -1,0 +1,46 @@
+package dev.kaptan.runtime.embedded;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+
+/** Keeps a running cluster and the update command from changing the same programs at once. */
+record DirectoryLock(FileChannel channel) implements AutoCloseable {
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    /** Waits until no other process holds the directory, which it creates if needed. */
+    static DirectoryLock acquire(Path directory) throws IOException, InterruptedException {
+        var file = Files.createDirectories(directory).resolve("lock");
+        var lock =
+                new DirectoryLock(
+                        FileChannel.open(
+                                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        try {
+            while (!lock.tryLock()) {
+                Thread.sleep(POLL);
+            }
+            return lock;
+        } catch (IOException | InterruptedException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private boolean tryLock() throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException heldByThisProcess) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}

@@ -1,0 +1,130 @@
+package dev.kaptan.runtime.embedded;
+
+import dev.kaptan.runtime.RuntimeFailure;
+import dev.kaptan.runtime.host.FileTrees;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Fetches the programs that Services and NetworkPolicies need and the host lacks: {@code nft},
+ * {@code ip}, {@code bridge} and {@code iptables}. They come from the host's apt mirror and are
+ * unpacked, not installed. Works with any container engine, and without root.
+ */
+public final class NetworkTools {
+
+    /** The package of each program. */
+    private static final Map<String, String> PACKAGES =
+            Map.of(
+                    "nft",
+                    "nftables",
+                    "ip",
+                    "iproute2",
+                    "bridge",
+                    "iproute2",
+                    "iptables",
+                    "iptables");
+
+    private static final String FAILURE = "failure";
+
+    private final Path directory;
+    private final Predicate<String> hostHas;
+    private final List<String> aptSettings;
+
+    /**
+     * Changes nothing yet.
+     *
+     * @param directory see {@link #directory}
+     */
+    public NetworkTools(Path directory) {
+        this(directory, Programs::machineHas, List.of());
+    }
+
+    NetworkTools(Path directory, Predicate<String> hostHas, List<String> aptSettings) {
+        this.directory = directory;
+        this.hostHas = hostHas;
+        this.aptSettings = aptSettings;
+    }
+
+    /** Where the tools are kept below a cluster's engine directory. */
+    public static Path directory(Path engineDirectory) {
+        return engineDirectory.resolve(EngineFiles.TOOLS);
+    }
+
+    /** The folder with the programs, to be searched before the host's; it may not exist. */
+    public Path bin() {
+        return directory.resolve("bin");
+    }
+
+    PackageDirectory packages() {
+        return new PackageDirectory(directory.resolve("programs"));
+    }
+
+    /** Whether a program is missing and apt is there to fetch it. */
+    public boolean needsFetch() {
+        return PACKAGES.keySet().stream().anyMatch(name -> !hostHas.test(name) && !isFetched(name))
+                && DebianPackages.available();
+    }
+
+    private boolean isFetched(String name) {
+        return hasWrapper(name) && Files.isDirectory(packages().path());
+    }
+
+    private boolean hasWrapper(String name) {
+        return Files.exists(bin().resolve(name));
+    }
+
+    /** Why the last fetch failed; null if it succeeded or none was tried. */
+    public @Nullable String failure() {
+        try {
+            return Files.readString(directory.resolve(FAILURE));
+        } catch (IOException none) {
+            return null;
+        }
+    }
+
+    /**
+     * Fetches the programs. If apt fails, {@link #failure} has the reason.
+     *
+     * @param progress is told of each step that takes long
+     */
+    public void fetch(Consumer<String> progress) throws IOException, InterruptedException {
+        try (var _ = DirectoryLock.acquire(directory)) {
+            install(new DebianPackages(packages().downloads(), progress, aptSettings));
+            Files.deleteIfExists(directory.resolve(FAILURE));
+        } catch (RuntimeFailure failure) {
+            Files.writeString(directory.resolve(FAILURE), String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** The caller holds the lock of the directory. */
+    void install(DebianPackages apt) throws IOException {
+        var names =
+                PACKAGES.keySet().stream()
+                        .filter(name -> hasWrapper(name) || !hostHas.test(name))
+                        .sorted()
+                        .toList();
+        var wanted =
+                new PackageSet(
+                        "network tools (" + String.join(", ", names) + ")",
+                        names.stream().map(PACKAGES::get).distinct().toList());
+        var home = packages().path();
+        try {
+            apt.unpack(wanted, packages().stage(), home);
+            packages().swap();
+        } finally {
+            FileTrees.delete(packages().staging());
+        }
+        for (var name : names) {
+            Wrappers.write(bin().resolve(name), home, home);
+        }
+        packages().cleanUp();
+    }
+}

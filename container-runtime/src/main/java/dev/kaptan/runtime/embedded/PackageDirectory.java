@@ -1,0 +1,130 @@
+package dev.kaptan.runtime.embedded;
+
+import dev.kaptan.runtime.host.FileTrees;
+
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A directory of unpacked programs. It is filled beside its place and replaced as a whole. */
+record PackageDirectory(Path path) {
+
+    private static final String VERSIONS = "packages";
+    private static final String NEWER = "newer-packages";
+
+    /** Where the next contents are unpacked. */
+    Path staging() {
+        return beside(".new");
+    }
+
+    /** For downloads; an attempt continues with what an earlier one left there. */
+    Path downloads() {
+        return beside(".fetched");
+    }
+
+    private Path previous() {
+        return beside(".old");
+    }
+
+    private Path beside(String suffix) {
+        return path.resolveSibling(path.getFileName() + suffix);
+    }
+
+    /** Returns the staging directory, empty. */
+    Path stage() throws IOException {
+        FileTrees.delete(staging());
+        return Files.createDirectories(staging());
+    }
+
+    /** Moves the staged contents into place, and keeps the previous ones until {@link #cleanUp}. */
+    void swap() throws IOException {
+        FileTrees.delete(previous());
+        if (Files.exists(path)) {
+            Files.move(path, previous());
+        }
+        Files.move(staging(), path);
+    }
+
+    /** Undoes {@link #swap}. */
+    void rollBack() throws IOException {
+        Files.move(path, staging());
+        Files.move(previous(), path);
+    }
+
+    void cleanUp() throws IOException {
+        for (var each : List.of(staging(), previous(), downloads())) {
+            FileTrees.delete(each);
+        }
+    }
+
+    /**
+     * Records the versions of the packages that were just unpacked here.
+     *
+     * @param archives file names as apt writes them: {@code NAME_VERSION_ARCHITECTURE.deb}
+     */
+    void record(List<String> archives) throws IOException {
+        var versions = new TreeMap<String, String>();
+        for (var archive : archives) {
+            var parts = archive.split("_", 3);
+            versions.put(
+                    parts[0],
+                    URLDecoder.decode(parts[1].replace("+", "%2B"), StandardCharsets.UTF_8));
+        }
+        write(VERSIONS, versions);
+        write(NEWER, Map.of());
+    }
+
+    /**
+     * By package; empty unless the programs came from apt. Earlier builds recorded none: their
+     * containerd has version 0, which every package is newer than.
+     */
+    Map<String, String> versions() throws IOException {
+        var versions = read(VERSIONS);
+        return versions.isEmpty() && Files.isDirectory(path.resolve("usr/share/doc/containerd"))
+                ? Map.of("containerd", "0")
+                : versions;
+    }
+
+    /** The newer versions that the last check found, by package. */
+    Map<String, String> newer() throws IOException {
+        return read(NEWER);
+    }
+
+    void recordNewer(Map<String, String> versions) throws IOException {
+        write(NEWER, versions);
+    }
+
+    Instant lastChecked() throws IOException {
+        var file = path.resolve(NEWER);
+        return Files.exists(file) ? Files.getLastModifiedTime(file).toInstant() : Instant.MIN;
+    }
+
+    private Map<String, String> read(String name) throws IOException {
+        var versions = new TreeMap<String, String>();
+        var file = path.resolve(name);
+        for (var line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+            var words = line.split(" ", 2);
+            if (words.length == 2) {
+                versions.put(words[0], words[1]);
+            }
+        }
+        return versions;
+    }
+
+    private void write(String name, Map<String, String> versions) throws IOException {
+        var draft = Files.createTempFile(path, name, ".new");
+        Files.write(
+                draft,
+                versions.entrySet().stream()
+                        .map(each -> each.getKey() + " " + each.getValue())
+                        .toList());
+        Files.move(draft, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    }
+}

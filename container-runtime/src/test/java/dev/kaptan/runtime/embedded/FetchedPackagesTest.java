@@ -1,0 +1,131 @@
+package dev.kaptan.runtime.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import dev.kaptan.runtime.adapter.Execution;
+import dev.kaptan.runtime.host.FileTrees;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Network tools and engine updates, through the real apt and a mirror on loopback. */
+class FetchedPackagesTest {
+
+    /** With an epoch and a plus sign, which file names encode differently. */
+    private static final String NEWER = "1:1+deb2";
+
+    @TempDir private Path directory;
+
+    private PackageMirror mirror;
+    private List<String> settings;
+    private Path programs;
+    private NetworkTools tools;
+    private EngineUpdates updates;
+
+    @BeforeEach
+    void start() throws Exception {
+        assumeThat(DebianPackages.available()).as("needs apt").isTrue();
+        mirror = new PackageMirror(directory);
+        settings = new ArrayList<>(mirror.settings(directory));
+        settings.add("Dir::State::lists=" + directory.resolve("host/lists"));
+        Files.createDirectories(directory.resolve("host/lists/partial"));
+        var engine = directory.resolve("engine");
+        programs = engine.resolve("programs");
+        tools = new NetworkTools(NetworkTools.directory(engine), "iptables"::equals, settings);
+        updates = new EngineUpdates(engine, tools, settings);
+    }
+
+    @AfterEach
+    void stop() {
+        if (mirror != null) {
+            mirror.close();
+        }
+    }
+
+    private void fetchEngine() throws Exception {
+        new DebianPackages(directory.resolve("work"), step -> {}, settings)
+                .unpackEngine(true, Files.createDirectories(programs), programs);
+    }
+
+    /** As {@code apt-get update} on the host. */
+    private void refreshHostLists() throws Exception {
+        var apt = new DebianPackages(directory.resolve("host"), step -> {}, settings);
+        assertThat(apt.refreshLists().succeeded()).isTrue();
+    }
+
+    private static String output(Path program) {
+        return Execution.of(program.toString()).reason();
+    }
+
+    @Test
+    void onlyMissingToolsAreFetchedAndAFailureIsKeptUntilThen() throws Exception {
+        mirror.breaksOff = true;
+        tools.fetch(step -> {});
+        assertThat(tools.failure()).startsWith("network tools (bridge, ip, nft) cannot be fetched");
+        assertThat(tools.needsFetch()).isTrue();
+
+        mirror.breaksOff = false;
+        tools.fetch(step -> {});
+        assertThat(tools.failure()).isNull();
+        assertThat(tools.needsFetch()).isFalse();
+        assertThat(output(tools.bin().resolve("nft"))).isEqualTo("nft 1");
+        assertThat(output(tools.bin().resolve("ip"))).isEqualTo("ip 1");
+        assertThat(tools.bin().resolve("iptables")).doesNotExist();
+    }
+
+    @Test
+    void newerPackagesAreReportedAndInstalled() throws Exception {
+        fetchEngine();
+        tools.fetch(step -> {});
+        assertThat(updates.check()).as("the host has lists").isFalse();
+        mirror.publish(NEWER, "exit 0");
+        refreshHostLists();
+        assertThat(updates.available()).isEmpty();
+
+        assertThat(updates.check()).isTrue();
+        assertThat(updates.available()).contains("runc " + NEWER, "nftables " + NEWER);
+
+        assertThat(updates.update(step -> {})).contains("runc " + NEWER, "nftables " + NEWER);
+        assertThat(output(programs.resolve("usr/bin/runc"))).isEqualTo("runc " + NEWER);
+        assertThat(output(programs.resolve("bin/iptables"))).endsWith(NEWER);
+        assertThat(output(tools.bin().resolve("nft"))).isEqualTo("nft " + NEWER);
+        assertThat(updates.check()).isTrue();
+        assertThat(updates.available()).isEmpty();
+    }
+
+    @Test
+    void anEngineThatDoesNotRunReplacesNothing() throws Exception {
+        fetchEngine();
+        mirror.publish(NEWER, "exit 1");
+        assertThatThrownBy(() -> updates.update(step -> {}))
+                .hasMessageContaining("the current one stays");
+        assertThat(output(programs.resolve("usr/bin/runc"))).isEqualTo("runc 1");
+    }
+
+    @Test
+    void anUnreachableMirrorIsNotReportedAsUpToDate() throws Exception {
+        fetchEngine();
+        mirror.close();
+        assertThatThrownBy(() -> updates.update(step -> {}))
+                .hasMessageContaining("the package lists cannot be fetched");
+    }
+
+    @Test
+    void anEngineWithoutRecordedVersionsCountsAsOutdated() throws Exception {
+        Files.createDirectories(programs.resolve("usr/share/doc/containerd"));
+        refreshHostLists();
+        updates.check();
+        assertThat(updates.available()).containsExactly("containerd 1");
+        FileTrees.delete(programs);
+        assertThat(updates.hasPackages()).isFalse();
+    }
+}
