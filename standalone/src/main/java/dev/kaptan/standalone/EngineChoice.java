@@ -2,6 +2,7 @@ package dev.kaptan.standalone;
 
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.embedded.NetworkTools;
 
 import org.jspecify.annotations.Nullable;
 
@@ -185,6 +186,11 @@ record EngineChoice(
     /** Of an engine of Kaptan's own, whether the cluster has one or not. */
     static Path directory(Path dataDirectory) {
         return dataDirectory.toAbsolutePath().normalize().resolve("engine");
+    }
+
+    /** Where the network tools are kept that the host lacks. */
+    static Path tools(Path dataDirectory) {
+        return NetworkTools.directory(directory(dataDirectory));
     }
 
     /** A Docker engine that has Pods may only be late: a second one would run them twice. */

@@ -58,6 +58,7 @@ record LeftRules(Path dataDirectory, List<String> serviceNetworks) {
                 ClusterOptions.ruleTable(dataDirectory),
                 podRange(engine),
                 serviceNetworks,
-                dataDirectory.resolve("run"));
+                dataDirectory.resolve("run"),
+                EngineChoice.tools(dataDirectory));
     }
 }

@@ -68,6 +68,7 @@ record NodeArguments(NodeEngine engine, List<String> properties) {
                 "--kaptan.client.kubeconfig=" + files.kubeconfig(),
                 property("node-name", member.node()),
                 property("data-dir", directory.resolve("nodes/" + member.node())),
+                property("tools-dir", EngineChoice.tools(directory)),
                 property("cluster-cidr", member.podRange()),
                 property("listen", member.address() + ":" + KUBELET_PORT),
                 property("room.eviction-hard", PersonalMachine.EVICTION_HARD),

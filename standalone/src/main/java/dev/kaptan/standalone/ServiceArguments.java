@@ -255,6 +255,9 @@ record ServiceArguments(ClusterOptions options, ClusterPki pki) {
             var engine = EngineChoice.directory(options.dataDirectory());
             arguments.add(
                     property("kaptan.agent.pull-records-dir", EmbeddedEngine.pullRecords(engine)));
+            arguments.add(
+                    property(
+                            "kaptan.agent.tools-dir", EngineChoice.tools(options.dataDirectory())));
         }
         if (index == 0 && !(options.engine() instanceof NodeEngine.Simulated)) {
             arguments.addAll(serviceProxy());

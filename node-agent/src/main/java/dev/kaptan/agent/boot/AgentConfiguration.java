@@ -150,7 +150,11 @@ public class AgentConfiguration {
             AgentProperties properties,
             PressureLoop pressure,
             NodeShutdown shutdown,
+            ObjectProvider<HostServices> services,
+            ObjectProvider<SharedHost> host,
             InstantSource clock) {
+        var own = services.getIfAvailable();
+        var shared = host.getIfAvailable();
         var settings =
                 new NodeSettings(
                         properties.nodeName(),
@@ -168,9 +172,14 @@ public class AgentConfiguration {
                         properties.dataDir(),
                         () -> NodeRuntime.news(properties),
                         () -> shutdown.isUnderWay() ? NodeShutdown.MESSAGE : null,
-                        pressure::conditions),
+                        pressure::conditions,
+                        () ->
+                                own != null
+                                        ? own.rulesFailure()
+                                        : shared == null ? null : shared.rulesFailure()),
                 settings,
                 recorder::normal,
+                recorder::warning,
                 runtime::updatePodCidr,
                 clock);
     }

@@ -46,6 +46,8 @@ import java.util.Map;
  *     {@code net.core.somaxconn} or {@code kernel.msg*}; the kubelet's option of this name
  * @param pullRecordsDir records which credentials pulled each image; agents that share an engine
  *     need the same one. {@code image-pulls} in {@code dataDir} if absent
+ * @param toolsDir where {@code ./kaptan up} unpacks {@code nft} and other programs that the host
+ *     lacks
  */
 @ConfigurationProperties("kaptan.agent")
 public record AgentProperties(
@@ -71,7 +73,8 @@ public record AgentProperties(
         @Nullable String hostPortAddress,
         @Nullable Path staticPodPath,
         @DefaultValue List<String> allowedUnsafeSysctls,
-        @Nullable Path pullRecordsDir) {
+        @Nullable Path pullRecordsDir,
+        @Nullable Path toolsDir) {
 
     private static final String UNIX = "unix://";
 

@@ -2,6 +2,7 @@ package dev.kaptan.agent.boot;
 
 import dev.kaptan.agent.host.EngineHost;
 import dev.kaptan.agent.host.HostRules;
+import dev.kaptan.agent.worker.PodNetwork;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.Informers;
 import dev.kaptan.client.cache.Resource;
@@ -16,7 +17,6 @@ import dev.kaptan.network.ingress.IngressProxy;
 import dev.kaptan.network.machine.MachineRoutes;
 import dev.kaptan.network.policy.NetworkPolicies;
 import dev.kaptan.network.proxy.KernelFlows;
-import dev.kaptan.network.proxy.LocalHost;
 import dev.kaptan.network.proxy.ProgramFlows;
 import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.ProxySettings.HostDns;
@@ -26,6 +26,7 @@ import dev.kaptan.runtime.ContainerRuntime;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,12 +41,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** What a host does for the network of its Pods: Services, NetworkPolicies, Ingresses and names. */
-final class HostServices implements AutoCloseable {
+final class HostServices implements PodNetwork, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostServices.class);
 
     private final ServiceProxy proxy;
     private final @Nullable NetworkPolicies policies;
+    private final RuleEnforcement enforcement;
     private final String dnsAddress;
 
     /** In the order in which they end. */
@@ -54,10 +56,12 @@ final class HostServices implements AutoCloseable {
     private HostServices(
             ServiceProxy proxy,
             @Nullable NetworkPolicies policies,
+            RuleEnforcement enforcement,
             String dnsAddress,
             List<AutoCloseable> parts) {
         this.proxy = proxy;
         this.policies = policies;
+        this.enforcement = enforcement;
         this.dnsAddress = dnsAddress;
         this.parts = parts;
     }
@@ -85,7 +89,11 @@ final class HostServices implements AutoCloseable {
                 HostRules.isRoot() && !properties.inContainer()
                         ? null
                         : new EngineHost(
-                                runtime, properties.table(), agent.dataDir().resolve("host"));
+                                runtime,
+                                properties.table(),
+                                agent.dataDir().resolve("host"),
+                                agent.toolsDir());
+        var host = engine == null ? HostRules.localHost(agent.toolsDir()) : engine;
         var node = informers.of(Resource.of(Node.class, "metadata.name=" + agent.nodeName()));
         var kubeconfig = properties.kubeconfig();
         var view = kubeconfig == null ? null : new WideView(kubeconfig, events.skips());
@@ -98,7 +106,7 @@ final class HostServices implements AutoCloseable {
         }
         var proxy =
                 ServiceProxy.on(
-                        engine == null ? new LocalHost() : engine,
+                        host,
                         engine == null ? new KernelFlows() : new ProgramFlows(engine),
                         settings,
                         informers,
@@ -118,7 +126,7 @@ final class HostServices implements AutoCloseable {
                 view == null || !properties.otherMachines()
                         ? null
                         : new MachineRoutes(
-                                engine == null ? new LocalHost() : engine,
+                                host,
                                 properties.table(),
                                 agent.clusterCidr(),
                                 nodes,
@@ -156,8 +164,14 @@ final class HostServices implements AutoCloseable {
         var parts =
                 Stream.of(gateways, ingresses, routes, proxy, view, dns, rules, engine)
                         .filter(Objects::nonNull);
+        var enforcement =
+                new RuleEnforcement(
+                        proxy,
+                        policies,
+                        policies == null ? null : informers.of(NetworkPolicy.class),
+                        agent.toolsDir());
         return new HostServices(
-                proxy, policies, properties.dnsAddress(), List.copyOf(parts.toList()));
+                proxy, policies, enforcement, properties.dnsAddress(), List.copyOf(parts.toList()));
     }
 
     /** What ends next must end also where the host refuses. */
@@ -189,20 +203,36 @@ final class HostServices implements AutoCloseable {
         return proxy.works() ? List.of(dnsAddress) : List.of();
     }
 
-    /**
-     * Prepares the bridge of a new Pod and waits until its policies hold, but not for ever: where
-     * the kernel takes no rules, a Pod runs without.
-     */
-    void admit(Pod pod, String address) {
+    /** Why Services and NetworkPolicies do not work on this host; null if they do. */
+    @Nullable String rulesFailure() {
+        return enforcement.failure();
+    }
+
+    /** An isolated Pod waits for the rules later, in {@link #enforcePolicies}. */
+    @Override
+    public void admit(Pod pod, String address) {
         try {
             proxy.prepareBridge();
-            if (policies != null && policies.starts(pod, address) && !proxy.settle()) {
+            if (policies != null
+                    && policies.starts(pod, address)
+                    && !enforcement.isolates(pod)
+                    && !proxy.settle()) {
                 LOG.warn(
-                        "pod {} starts before its NetworkPolicies hold",
+                        "pod {} starts before the NetworkPolicies of its peers allow it",
                         pod.getMetadata().getName());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public @Nullable String enforcePolicies(Pod pod, String address) {
+        try {
+            return enforcement.enforce(pod, address);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "the agent is stopping";
         }
     }
 

@@ -1,12 +1,19 @@
 package dev.kaptan.agent.boot;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The machine of several agents in one JVM. One of them has the service proxy, which makes the
  * rules and answers the names for the Pods of all.
  */
 public final class SharedHost {
+
+    private static final long START_SECONDS = 20;
 
     private final CompletableFuture<HostServices> services = new CompletableFuture<>();
 
@@ -17,5 +24,17 @@ public final class SharedHost {
     /** Waits until the agent that has the service proxy has started it. */
     HostServices services() {
         return services.join();
+    }
+
+    /** As {@link HostServices#rulesFailure}; waits a while for the service proxy to start. */
+    @Nullable String rulesFailure() {
+        try {
+            return services.get(START_SECONDS, TimeUnit.SECONDS).rulesFailure();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return null;
+        } catch (ExecutionException | TimeoutException e) {
+            return "the service proxy has not started yet";
+        }
     }
 }

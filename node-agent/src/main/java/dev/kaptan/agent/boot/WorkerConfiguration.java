@@ -272,7 +272,7 @@ class WorkerConfiguration {
                 resizes,
                 devices,
                 events,
-                here == null ? PodNetwork.OPEN : (pod, address) -> here.get().admit(pod, address),
+                () -> here == null ? PodNetwork.OPEN : here.get(),
                 properties.address(),
                 new SandboxSpecs(classes, properties.hostPortAddress()),
                 clock);

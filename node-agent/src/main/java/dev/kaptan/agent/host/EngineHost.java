@@ -12,6 +12,7 @@ import dev.kaptan.runtime.RuntimeFailure;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.SecurityContext;
 import dev.kaptan.runtime.builtin.BuiltInImage;
+import dev.kaptan.runtime.embedded.NetworkTools;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,14 +41,22 @@ public final class EngineHost implements HostAccess, AutoCloseable {
 
     private final ContainerRuntime runtime;
     private final Path scratch;
+    private final @Nullable Path tools;
     private final PodIdentity identity;
     private @Nullable String container;
+
+    /** With the host's own programs alone. */
+    public EngineHost(ContainerRuntime runtime, String name, Path scratch) {
+        this(runtime, name, scratch, null);
+    }
 
     /**
      * @param name tells apart what several clusters have on one engine
      * @param scratch a directory that the engine sees at the same path
+     * @param tools the directory of the {@link NetworkTools}; null for none
      */
-    public EngineHost(ContainerRuntime runtime, String name, Path scratch) {
+    public EngineHost(ContainerRuntime runtime, String name, Path scratch, @Nullable Path tools) {
+        this.tools = tools;
         this.runtime = runtime;
         this.scratch = scratch;
         this.identity = new PodIdentity("kube-system", "host-access", "host-access-" + name);
@@ -88,7 +97,11 @@ public final class EngineHost implements HostAccess, AutoCloseable {
 
     private ExecResult exec(List<String> command) throws IOException {
         try {
-            var search = "PATH=/usr/sbin:/usr/bin:/sbin:/bin";
+            if (tools != null) {
+                Files.createDirectories(tools); // it is mounted, and may be filled later
+            }
+            var fetched = tools == null ? "" : new NetworkTools(tools).bin() + ":";
+            var search = "PATH=" + fetched + "/usr/sbin:/usr/bin:/sbin:/bin";
             return runtime.exec(
                     running(),
                     Stream.concat(Stream.of("env", search), command.stream()).toList(),
@@ -160,6 +173,9 @@ public final class EngineHost implements HostAccess, AutoCloseable {
         PROGRAMS.stream()
                 .filter(directory -> Files.exists(Path.of(directory)))
                 .forEach(directory -> mounts.add(Mount.readOnly(directory, directory)));
+        if (tools != null) {
+            mounts.add(Mount.readOnly(tools.toString(), tools.toString()));
+        }
         mounts.add(Mount.readWrite("/proc", HOST + "/proc"));
         mounts.add(Mount.readWrite("/sys", HOST + "/sys"));
         mounts.add(Mount.readOnly(scratch.toString(), SCRATCH.toString()));

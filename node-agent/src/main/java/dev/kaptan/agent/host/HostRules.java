@@ -5,6 +5,7 @@ import dev.kaptan.network.proxy.HostAccess;
 import dev.kaptan.network.proxy.LocalHost;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.embedded.NetworkTools;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +25,20 @@ public final class HostRules {
     }
 
     /**
+     * The host of a process that may change it.
+     *
+     * @param tools the directory of the {@link NetworkTools}; null for none
+     */
+    public static HostAccess localHost(@Nullable Path tools) {
+        return new LocalHost(tools == null ? List.of() : List.of(new NetworkTools(tools).bin()));
+    }
+
+    /**
      * Removes them; there may be none.
      *
      * @param engine that an ordinary user reaches the host through; null for root
      * @param scratch a directory that the engine sees at the same path
+     * @param tools the directory of the {@link NetworkTools}
      * @throws IOException with the reason where they cannot be removed
      */
     public static void remove(
@@ -35,13 +46,14 @@ public final class HostRules {
             String table,
             String podNetwork,
             List<String> serviceNetworks,
-            Path scratch)
+            Path scratch,
+            Path tools)
             throws IOException, InterruptedException {
         if (engine == null) {
-            remove(new LocalHost(), table, podNetwork, serviceNetworks);
+            remove(localHost(tools), table, podNetwork, serviceNetworks);
             return;
         }
-        try (var host = new EngineHost(engine, table, scratch)) {
+        try (var host = new EngineHost(engine, table, scratch, tools)) {
             remove(host, table, podNetwork, serviceNetworks);
         }
     }

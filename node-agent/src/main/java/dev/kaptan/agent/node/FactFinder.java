@@ -22,18 +22,22 @@ public final class FactFinder {
     private final Supplier<@Nullable String> engineNews;
     private final Supplier<@Nullable String> obstacle;
     private final Supplier<Set<Condition>> conditions;
+    private final Supplier<@Nullable String> rulesFailure;
 
     /**
      * @param engineNews what an engine waits for that is being set up; null for nothing
      * @param obstacle why the node is not ready although its engine answers; null for nothing
      * @param conditions what the node runs short of
+     * @param rulesFailure why the packet rules of the host are not installed; null if they are
      */
     public FactFinder(
             ContainerRuntime runtime,
             Path dataDir,
             Supplier<@Nullable String> engineNews,
             Supplier<@Nullable String> obstacle,
-            Supplier<Set<Condition>> conditions) {
+            Supplier<Set<Condition>> conditions,
+            Supplier<@Nullable String> rulesFailure) {
+        this.rulesFailure = rulesFailure;
         this.obstacle = obstacle;
         this.conditions = conditions;
         this.runtime = runtime;
@@ -53,6 +57,7 @@ public final class FactFinder {
         var pages = HUGE_PAGES.bytes();
         var machine = firstLine("/etc/machine-id");
         var boot = boot();
+        var rules = rulesFailure.get();
         try {
             return new NodeFacts(
                     runtime.info(),
@@ -62,10 +67,11 @@ public final class FactFinder {
                     pages,
                     pressures,
                     machine,
-                    boot);
+                    boot,
+                    rules);
         } catch (RuntimeFailure failure) {
             return new NodeFacts(
-                    null, words(failure), List.of(), total, pages, pressures, machine, boot);
+                    null, words(failure), List.of(), total, pages, pressures, machine, boot, rules);
         }
     }
 

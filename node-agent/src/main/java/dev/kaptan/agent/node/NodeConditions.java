@@ -14,7 +14,12 @@ import java.util.Set;
 /** The conditions of a Node that the kubelet owns, in its words; those of others are kept. */
 final class NodeConditions {
     private static final Set<String> OWNED =
-            Set.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
+            Set.of(
+                    "MemoryPressure",
+                    "DiskPressure",
+                    "PIDPressure",
+                    "Ready",
+                    NetworkRulesCondition.TYPE);
 
     private NodeConditions() {}
 
@@ -24,6 +29,14 @@ final class NodeConditions {
         conditions.add(memory(facts));
         conditions.add(disk(facts));
         conditions.add(processes(facts));
+        if (facts.rulesFailure() != null) {
+            conditions.add(
+                    condition(
+                            NetworkRulesCondition.TYPE,
+                            true,
+                            "RulesNotInstalled",
+                            NetworkRulesCondition.SUMMARY + facts.rulesFailure()));
+        }
         conditions.add(ready(facts));
         conditions.forEach(condition -> date(condition, before, now));
         return conditions;

@@ -8,5 +8,5 @@ public interface NodeEvents {
     /**
      * @param reason one CamelCase word, such as {@code NodeReady}
      */
-    void normal(Node node, String reason, String message);
+    void record(Node node, String reason, String message);
 }

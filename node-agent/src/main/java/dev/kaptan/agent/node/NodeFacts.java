@@ -18,6 +18,7 @@ import java.util.Set;
  * @param diskBytes size of the file system below the data directory
  * @param hugePages bytes of them, by the names of their resources
  * @param pressures what the node runs short of
+ * @param rulesFailure why the packet rules of the host are not installed; null if they are
  */
 record NodeFacts(
         @Nullable RuntimeInfo runtime,
@@ -27,7 +28,8 @@ record NodeFacts(
         Map<String, Long> hugePages,
         Set<Condition> pressures,
         String machineId,
-        String bootId) {
+        String bootId,
+        @Nullable String rulesFailure) {
 
     NodeFacts {
         images = List.copyOf(images);
@@ -49,6 +51,7 @@ record NodeFacts(
                         hugePages,
                         pressures,
                         machineId,
-                        bootId);
+                        bootId,
+                        rulesFailure);
     }
 }

@@ -51,6 +51,7 @@ public final class NodeReporter implements Runnable {
     private final NodeObject object;
     private final Heartbeat heartbeat;
     private final NodeEvents events;
+    private final NodeEvents warnings;
     private final Consumer<String> onPodCidr;
     private final InstantSource clock;
     private final Semaphore woken = new Semaphore(0);
@@ -69,6 +70,7 @@ public final class NodeReporter implements Runnable {
             FactFinder finder,
             NodeSettings settings,
             NodeEvents events,
+            NodeEvents warnings,
             Consumer<String> onPodCidr,
             InstantSource clock) {
         this.client = client;
@@ -78,6 +80,7 @@ public final class NodeReporter implements Runnable {
         this.object = new NodeObject(settings);
         this.heartbeat = new Heartbeat(client, clock);
         this.events = events;
+        this.warnings = warnings;
         this.onPodCidr = onPodCidr;
         this.clock = clock;
     }
@@ -101,13 +104,14 @@ public final class NodeReporter implements Runnable {
     /** Returns how long to wait before the next report. */
     private Duration report() {
         try {
+            var found = finder.find(); // first: it may wait, and the Node would be stale by then
             var known = known();
-            var facts = withNetwork(finder.find(), known);
+            var facts = withNetwork(found, known);
             var node = refresh(known, facts);
             heartbeat.beat(node);
             if (!announced) {
                 announced = true;
-                events.normal(node, "Starting", "Starting kubelet.");
+                events.record(node, "Starting", "Starting kubelet.");
             }
             if (podCidr(node) == null) {
                 return RETRY.after(incomplete++);
@@ -192,10 +196,14 @@ public final class NodeReporter implements Runnable {
     private Node written(List<NodeCondition> before, Node written) {
         reported = clock.instant();
         for (var reason : ConditionEvents.between(before, conditions(written))) {
-            events.normal(
+            events.record(
                     written,
                     reason,
                     "Node %s status is now: %s".formatted(settings.name(), reason));
+        }
+        var rulesFailure = NetworkRulesCondition.message(conditions(written));
+        if (rulesFailure != null && (!announced || NetworkRulesCondition.message(before) == null)) {
+            warnings.record(written, NetworkRulesCondition.TYPE, rulesFailure);
         }
         return written;
     }

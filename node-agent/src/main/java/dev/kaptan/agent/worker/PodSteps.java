@@ -23,9 +23,12 @@ import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** Carries out steps of a Pod's plan, one at a time. */
 public final class PodSteps {
+    private static final String NOT_ENFORCED = "NetworkPolicyNotEnforced";
+
     private final ContainerRuntime runtime;
     private final RuntimeView view;
     private final PodVolumes volumes;
@@ -35,7 +38,7 @@ public final class PodSteps {
     private final PodResizes resizes;
     private final DeviceSteps devices;
     private final PodEvents events;
-    private final PodNetwork network;
+    private final Supplier<PodNetwork> network;
     private final String hostIp;
     private final SandboxSpecs sandboxes;
     private final InstantSource clock;
@@ -50,7 +53,7 @@ public final class PodSteps {
             PodResizes resizes,
             PodDevices devices,
             PodEvents events,
-            PodNetwork network,
+            Supplier<PodNetwork> network,
             String hostIp,
             SandboxSpecs sandboxes,
             InstantSource clock) {
@@ -208,7 +211,7 @@ public final class PodSteps {
         view.relist();
         var sandbox = view.of(PodFacts.uid(pod)).latestSandbox();
         if (sandbox != null && sandbox.ip() != null) {
-            network.admit(pod, sandbox.ip());
+            network.get().admit(pod, sandbox.ip());
         }
     }
 
@@ -222,6 +225,7 @@ public final class PodSteps {
         }
         noteRestart(observed, name, memory);
         try {
+            requirePolicies(pod, name, sandbox.ip());
             for (var omission : files.write(pod, SandboxSpecs.hostname(pod), sandbox.ip())) {
                 events.warning(pod, null, "DNSConfigForming", omission);
             }
@@ -234,6 +238,17 @@ public final class PodSteps {
             events.warning(pod, name, "Failed", "Error: " + why);
             memory.failed(
                     name, new StartException("CreateContainerConfigError", why), clock.instant());
+        }
+    }
+
+    /** Fails closed: an isolated Pod does not run on a host that cannot isolate it. */
+    private void requirePolicies(Pod pod, String container, @Nullable String address) {
+        var failure = address == null ? null : network.get().enforcePolicies(pod, address);
+        if (failure != null) {
+            var message =
+                    "a NetworkPolicy selects this Pod, and the node cannot enforce it: " + failure;
+            events.warning(pod, container, NOT_ENFORCED, message);
+            throw new StartException(NOT_ENFORCED, message);
         }
     }
 

@@ -43,7 +43,7 @@ class NodeObjectTest {
 
     private static NodeFacts facts(String failure) {
         return new NodeFacts(
-                MACHINE, failure, List.of(), 100 << 20, PAGES, Set.of(), "machine", "boot");
+                MACHINE, failure, List.of(), 100 << 20, PAGES, Set.of(), "machine", "boot", null);
     }
 
     private static NodeStatus status(int nodesOnEngine) {
@@ -120,7 +120,8 @@ class NodeObjectTest {
                         Map.of("hugepages-2Mi", 1L << 30, "hugepages-1Gi", 0L),
                         Set.of(),
                         "machine",
-                        "boot");
+                        "boot",
+                        null);
         var status = object(3).status(facts, List.of(), NOW);
         assertThat(status.getCapacity().get("hugepages-2Mi")).hasToString("1Gi");
         assertThat(status.getAllocatable().get("hugepages-2Mi")).hasToString("340Mi");

@@ -6,15 +6,45 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The host of this process, in the network namespace of the calling thread. */
 public final class LocalHost implements HostAccess {
 
     private static final long PATIENCE_SECONDS = 60;
 
+    private final List<Path> folders;
+
+    /** Finds programs on the {@code PATH}, or where distributions keep those for root. */
+    public LocalHost() {
+        this(List.of());
+    }
+
+    /**
+     * @param first folders whose programs take precedence over the host's
+     */
+    public LocalHost(List<Path> first) {
+        var path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
+        var others = Stream.of(path.split(":")).filter(each -> each.startsWith("/")).map(Path::of);
+        this.folders = Stream.concat(first.stream(), others).toList();
+    }
+
+    private ProcessBuilder process(List<String> command) throws IOException {
+        var name = command.getFirst();
+        var program =
+                folders.stream()
+                        .map(folder -> folder.resolve(name))
+                        .filter(file -> Files.isExecutable(file) && Files.isRegularFile(file))
+                        .findFirst()
+                        .orElseThrow(
+                                () -> new IOException("the program " + name + " is not installed"));
+        return new ProcessBuilder(
+                Stream.concat(Stream.of(program.toString()), command.stream().skip(1)).toList());
+    }
+
     @Override
     public String changeRules(String script) throws IOException, InterruptedException {
-        var process = new ProcessBuilder("nft", "-f", "-").redirectErrorStream(true).start();
+        var process = process(List.of("nft", "-f", "-")).redirectErrorStream(true).start();
         try {
             try (var input = process.getOutputStream()) {
                 input.write(script.getBytes(StandardCharsets.UTF_8));
@@ -39,7 +69,7 @@ public final class LocalHost implements HostAccess {
     @Override
     public boolean run(List<String> command) throws InterruptedException {
         try {
-            return new ProcessBuilder(command)
+            return process(command)
                             .redirectErrorStream(true)
                             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                             .start()

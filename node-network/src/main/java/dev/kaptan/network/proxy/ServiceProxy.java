@@ -75,7 +75,7 @@ public final class ServiceProxy implements AutoCloseable {
     /** When the engine's firewall was looked at last, by {@link System#nanoTime()}. */
     private long lastLook;
 
-    private String lastFailure = "";
+    private volatile String lastFailure = "";
 
     private ServiceProxy(
             ProxySettings settings,
@@ -242,7 +242,9 @@ public final class ServiceProxy implements AutoCloseable {
         } finally {
             writes.record(System.nanoTime() - begun, TimeUnit.NANOSECONDS);
             tried.countDown();
-            rounds.end(round);
+            if (complete) { // else the rules of a first policy are still to come
+                rounds.end(round);
+            }
         }
         return Outcome.again(complete ? LONGEST_TRUST : LATER_LISTS);
     }
@@ -278,6 +280,12 @@ public final class ServiceProxy implements AutoCloseable {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /** Why the last attempt to write the rules failed; null if it succeeded or none was made. */
+    public @Nullable String failure() {
+        var reason = lastFailure;
+        return reason.isEmpty() ? null : reason;
     }
 
     private List<ObjectKey> drain() {

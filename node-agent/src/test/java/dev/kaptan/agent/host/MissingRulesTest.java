@@ -1,0 +1,163 @@
+package dev.kaptan.agent.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.agent.node.NetworkRulesCondition;
+import dev.kaptan.agent.node.NodeReporter;
+import dev.kaptan.agent.testing.AgentUnderTest;
+import dev.kaptan.agent.testing.Eventually;
+import dev.kaptan.agent.testing.Pods;
+import dev.kaptan.agent.testing.TestApi;
+import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.client.cache.Informers;
+import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.ExecResult;
+import dev.kaptan.runtime.builtin.BuiltInImage;
+import dev.kaptan.runtime.memory.Behaviour;
+import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.runtime.memory.Script;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** An agent on a host that cannot install packet rules. */
+@EnabledOnOs(OS.LINUX)
+class MissingRulesTest {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private static final String POLICY =
+            """
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: {name: isolate}
+            spec: {podSelector: {matchLabels: {isolated: "true"}}}
+            """;
+
+    private static final String KUBECONFIG =
+            """
+            apiVersion: v1
+            kind: Config
+            current-context: test
+            clusters: [{name: test, cluster: {server: "%s"}}]
+            users: [{name: test, user: {}}]
+            contexts: [{name: test, context: {cluster: test, user: test}}]
+            """;
+
+    private static final class Host implements Script {
+        private volatile boolean hasNft;
+
+        @Override
+        public Behaviour behaviour(ContainerSpec spec) {
+            return Behaviour.runsForever();
+        }
+
+        @Override
+        public ExecResult exec(Container container, List<String> command, byte[] stdin) {
+            return hasNft && command.contains("nft")
+                    ? new ExecResult(0, new byte[0], new byte[0])
+                    : new ExecResult(127, new byte[0], "no such program".getBytes());
+        }
+    }
+
+    @TempDir private Path directory;
+
+    private final Host host = new Host();
+    private final InMemoryContainerRuntime runtime =
+            new InMemoryContainerRuntime(Clock.systemUTC(), host)
+                    .withImage(BuiltInImage.PAUSE.reference());
+
+    /**
+     * @param podServer where the rules get the cluster's Pods from
+     */
+    private AgentUnderTest start(TestApi api, String podServer) throws Exception {
+        var kubeconfig =
+                Files.writeString(directory.resolve("kubeconfig"), KUBECONFIG.formatted(podServer));
+        return AgentUnderTest.start(
+                api,
+                directory.resolve("data"),
+                new TestPki(directory),
+                runtime,
+                "--kaptan.agent.service-proxy.enabled=true",
+                "--kaptan.agent.service-proxy.in-container=true",
+                "--kaptan.agent.service-proxy.kubeconfig=" + kubeconfig);
+    }
+
+    @Test
+    void theNodeReportsItAndHoldsBackIsolatedPodsUntilRulesWork() throws Exception {
+        try (var api = new TestApi();
+                var agent = start(api, api.server.url())) {
+            AgentUnderTest.giveAddresses(api);
+            createPolicy(api, agent);
+            Eventually.isTrue(
+                    TIMEOUT, () -> String.valueOf(condition(api)).endsWith("no such program"));
+            Eventually.isTrue(TIMEOUT, () -> !api.messages(NetworkRulesCondition.TYPE).isEmpty());
+
+            api.create(labelled("open", "false"));
+            assertIsolatedPodIsHeldBack(api);
+            Eventually.isTrue(TIMEOUT, () -> isRunning(api, "open"));
+
+            host.hasNft = true;
+            Eventually.isTrue(TIMEOUT, () -> isRunning(api, "isolated"));
+            agent.bean(NodeReporter.class).wake();
+            Eventually.isTrue(TIMEOUT, () -> condition(api) == null);
+        }
+    }
+
+    /** The rules of Services are in place, but those of the policy need a list of Pods first. */
+    @Test
+    void aPodWaitsForTheRulesOfTheFirstPolicy() throws Exception {
+        host.hasNft = true;
+        try (var api = new TestApi();
+                var agent = start(api, "http://127.0.0.1:1")) {
+            AgentUnderTest.giveAddresses(api);
+            Eventually.isTrue(TIMEOUT, () -> condition(api) == null);
+            createPolicy(api, agent);
+            assertIsolatedPodIsHeldBack(api);
+        }
+    }
+
+    private static void createPolicy(TestApi api, AgentUnderTest agent)
+            throws InterruptedException {
+        api.create(POLICY);
+        var cache = agent.bean(Informers.class).of(NetworkPolicy.class).store();
+        Eventually.isTrue(TIMEOUT, () -> cache.size() == 1);
+    }
+
+    private void assertIsolatedPodIsHeldBack(TestApi api) throws InterruptedException {
+        api.create(labelled("isolated", "true"));
+        Eventually.isTrue(
+                TIMEOUT,
+                () ->
+                        isRunning(api, "isolated")
+                                || !api.messages("NetworkPolicyNotEnforced").isEmpty());
+        assertThat(runtime.containers()).noneMatch(each -> each.pod().name().equals("isolated"));
+    }
+
+    private static Pod labelled(String name, String isolated) {
+        var pod = Pods.bound(name, "app:1");
+        pod.getMetadata().setLabels(Map.of("isolated", isolated));
+        return pod;
+    }
+
+    private static boolean isRunning(TestApi api, String pod) {
+        return "Running".equals(api.pod(pod).getStatus().getPhase());
+    }
+
+    private static String condition(TestApi api) {
+        return NetworkRulesCondition.message(api.node().getStatus().getConditions());
+    }
+}
