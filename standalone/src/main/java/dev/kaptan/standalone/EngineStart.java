@@ -14,33 +14,48 @@ import java.util.List;
 final class EngineStart implements AutoCloseable {
 
     private final @Nullable EngineKeeper keeper;
+    private final PackageUpkeep upkeep;
 
-    private EngineStart(@Nullable EngineKeeper keeper) {
+    private EngineStart(@Nullable EngineKeeper keeper, PackageUpkeep upkeep) {
         this.keeper = keeper;
+        this.upkeep = upkeep;
     }
 
-    /** Returns at once. */
-    static EngineStart of(ClusterOptions options) throws IOException {
+    /** Returns at once, unless network tools have to be fetched first. */
+    static EngineStart of(ClusterOptions options) throws IOException, InterruptedException {
         return of(options.dataDirectory(), options.engine(), options.nodeNames());
     }
 
-    /** Returns at once. */
+    /** Returns at once, unless network tools have to be fetched first. */
     static EngineStart of(Path dataDirectory, NodeEngine engine, List<String> nodes)
-            throws IOException {
+            throws IOException, InterruptedException {
+        var keeper = keeper(dataDirectory, engine, nodes);
+        try {
+            return new EngineStart(keeper, PackageUpkeep.start(dataDirectory, engine));
+        } catch (IOException | InterruptedException e) {
+            if (keeper != null) {
+                keeper.close();
+            }
+            throw e;
+        }
+    }
+
+    private static @Nullable EngineKeeper keeper(
+            Path dataDirectory, NodeEngine engine, List<String> nodes) throws IOException {
         var last = new LastDocker(dataDirectory);
         return switch (engine) {
-            case NodeEngine.Simulated _ -> new EngineStart(null);
+            case NodeEngine.Simulated _ -> null;
             case NodeEngine.Docker docker -> {
                 if (!docker.isMissing()) {
                     last.write(docker);
                 }
-                yield new EngineStart(null);
+                yield null;
             }
             case NodeEngine.Embedded(var directory, var range) -> {
                 last.forget();
                 var own = new EmbeddedEngine(EngineSettings.of(directory, nodes));
                 var progress = new Progress(dataDirectory);
-                yield new EngineStart(EngineKeeper.start(own, progress::tell));
+                yield EngineKeeper.start(own, progress::tell);
             }
         };
     }
@@ -55,6 +70,7 @@ final class EngineStart implements AutoCloseable {
     /** Leaves the engine to the containers that run on it. */
     @Override
     public void close() {
+        upkeep.close();
         if (keeper != null) {
             keeper.close();
         }

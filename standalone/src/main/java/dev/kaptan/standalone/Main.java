@@ -27,6 +27,7 @@ import picocli.CommandLine.Command;
             AuditCommand.class,
             WhyCommand.class,
             CheckCommand.class,
+            EngineCommand.class,
             ResetCommand.class,
             VersionCommand.class,
             TokenCommand.class,

@@ -103,7 +103,9 @@ final class NodeCommand implements Callable<Integer> {
             stop.allow(AgentApplication.stopTime(agent));
             stop.orUntil(() -> {
                 started.await();
-                RunCommand.announce(directory, awaitReady(files, member, start));
+                RunCommand.announce(
+                        directory,
+                        awaitReady(files, member, start) + EngineCommand.notice(directory));
             });
             try (var keeper = HeapKeeper.start()) {
                 return awaitRenewal(directory, member, files, relay, agent);
@@ -158,8 +160,8 @@ final class NodeCommand implements Callable<Integer> {
                                     ? List.<Readiness.NodeReport>of()
                                     : Readiness.since(start, List.of(node)).nodes();
                     if (!reports.isEmpty() && reports.getFirst().ready()) {
-                        return "Node %s of %s is ready.%n"
-                                .formatted(member.node(), member.server());
+                        return "Node %s of %s is ready.%n".formatted(member.node(), member.server())
+                                + reports.getFirst().warningLine();
                     }
                     reason = reports.isEmpty() ? reason : reports.getFirst().reason();
                 } catch (KubernetesClientException e) {

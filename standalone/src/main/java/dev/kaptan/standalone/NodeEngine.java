@@ -26,6 +26,12 @@ sealed interface NodeEngine {
                     && !EngineChoice.answers(Path.of(host.substring("unix://".length())));
         }
 
+        /** Whether it runs on this host now. */
+        boolean isLocal() {
+            return host.startsWith("unix://")
+                    && EngineChoice.answers(Path.of(host.substring("unix://".length())));
+        }
+
         @Override
         public Cidr podRange() {
             return POD_RANGE;

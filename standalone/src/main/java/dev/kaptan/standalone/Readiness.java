@@ -1,5 +1,6 @@
 package dev.kaptan.standalone;
 
+import dev.kaptan.agent.node.NetworkRulesCondition;
 import dev.kaptan.standalone.pki.ClusterPki;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,8 +40,10 @@ record Readiness(List<NodeReport> nodes) {
      *
      * @param reason why it is not ready, in the agent's words; empty if it is
      * @param simulated whether its containers only seem to run
+     * @param warning why its Services and NetworkPolicies do not work; empty if they do
      */
-    record NodeReport(String name, boolean ready, String reason, boolean simulated) {
+    record NodeReport(
+            String name, boolean ready, String reason, boolean simulated, String warning) {
 
         private static final String SIMULATED = "simulated://";
 
@@ -56,7 +60,14 @@ record Readiness(List<NodeReport> nodes) {
                     node.getMetadata().getName(),
                     ready,
                     ready ? "" : condition.getMessage(),
-                    runtime != null && runtime.startsWith(SIMULATED));
+                    runtime != null && runtime.startsWith(SIMULATED),
+                    Objects.requireNonNullElse(
+                            NetworkRulesCondition.message(node.getStatus().getConditions()), ""));
+        }
+
+        /** For the output of a start; empty without a warning. */
+        String warningLine() {
+            return warning.isEmpty() ? "" : "  Warning: on %s, %s%n".formatted(name, warning);
         }
     }
 
@@ -176,7 +187,7 @@ record Readiness(List<NodeReport> nodes) {
         var silent =
                 expected.stream()
                         .filter(name -> !names().contains(name))
-                        .map(name -> new NodeReport(name, false, SILENT, false));
+                        .map(name -> new NodeReport(name, false, SILENT, false, ""));
         return new Readiness(Stream.concat(nodes.stream(), silent).toList());
     }
 
@@ -204,8 +215,10 @@ record Readiness(List<NodeReport> nodes) {
                             .formatted();
         }
         return nodes.stream()
-                .filter(node -> !node.ready())
-                .map(node -> "  %s is NotReady: %s%n".formatted(node.name(), node.reason()))
+                .map(node ->
+                        node.ready()
+                                ? node.warningLine()
+                                : "  %s is NotReady: %s%n".formatted(node.name(), node.reason()))
                 .collect(Collectors.joining("", head, ""));
     }
 }

@@ -95,6 +95,7 @@ final class RunCommand implements Callable<Integer> {
                                     options.store(pki),
                                     readiness.describe(options)
                                             + PodNetworkChoice.tell(pki, mode)
+                                            + EngineCommand.notice(options.dataDirectory())
                                             + choice.describe()
                                             + PageLink.describe(pki.kubeconfig("kubeconfig")));
                         }

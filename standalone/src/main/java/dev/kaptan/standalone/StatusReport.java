@@ -81,6 +81,9 @@ record StatusReport(
                                     + " Ready"
                                     + (node.simulated() ? " (its containers are simulated)" : "")
                             : "node    " + node.name() + " NotReady: " + node.reason());
+            if (!node.warning().isEmpty()) {
+                lines.add("warning " + node.name() + ": " + node.warning());
+            }
         }
         manifests.forEach(line -> lines.add("manifests " + line));
         for (var object : skipped) {

@@ -54,13 +54,31 @@ class ReadinessTest {
     @Test
     void aHeartbeatOfTheSameSecondIsOne() {
         assertThat(since(node("a", "True", "2026-01-01T00:00:00Z")))
-                .containsExactly(new NodeReport("a", true, "", false));
+                .containsExactly(new NodeReport("a", true, "", false, ""));
     }
 
     @Test
     void aNodeThatSaysWhyItIsNotReadyHasReported() {
         assertThat(since(node("a", "False", "2026-01-01T00:00:05Z")))
-                .containsExactly(new NodeReport("a", false, "because", false));
+                .containsExactly(new NodeReport("a", false, "because", false, ""));
+    }
+
+    @Test
+    void upAndStatusWarnOfANodeWithoutRules() {
+        var node =
+                new NodeBuilder(node("a", "True", "2026-01-01T00:00:05Z"))
+                        .editStatus()
+                        .addNewCondition()
+                        .withType("NetworkRulesUnavailable")
+                        .withStatus("True")
+                        .withMessage("no nft")
+                        .endCondition()
+                        .endStatus()
+                        .build();
+        var reports = since(node);
+        assertThat(reports.getFirst().warningLine()).contains("Warning: on a, no nft");
+        var status = new StatusReport("", "ok", reports, List.of(), List.of(), List.of(), "");
+        assertThat(status.table()).contains("warning a: no nft");
     }
 
     /** Controllers on another machine write that a node is lost. */
@@ -94,6 +112,6 @@ class ReadinessTest {
     void aNodeWithoutAStatusHasNotReported() {
         var made = new NodeBuilder().withNewMetadata().withName("mine").endMetadata().build();
         assertThat(since(made, node("a", "True", "2026-01-01T00:00:05Z")))
-                .containsExactly(new NodeReport("a", true, "", false));
+                .containsExactly(new NodeReport("a", true, "", false, ""));
     }
 }
