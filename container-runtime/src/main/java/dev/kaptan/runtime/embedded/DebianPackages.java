@@ -79,8 +79,7 @@ final class DebianPackages {
     /** Unpacks packages below a directory, and records their versions there. */
     void unpack(PackageSet packages, Path target, Path home) throws IOException {
         createFolders();
-        fetch(packages);
-        var archives = wanted(packages);
+        var archives = fetch(packages);
         for (var archive : archives) {
             var file = work.resolve("archives").resolve(archive).toString();
             Failures.requireUnpacked(Execution.of("dpkg-deb", "-x", file, target.toString()), home);
@@ -94,16 +93,30 @@ final class DebianPackages {
         }
     }
 
-    /** The machine's lists of packages may be missing or name files that the mirror has no more. */
-    private void fetch(PackageSet packages) throws IOException {
+    /**
+     * Returns the names of the files. The machine's lists of packages may be missing or name files
+     * that the mirror has no more.
+     */
+    private List<String> fetch(PackageSet packages) throws IOException {
         var result = download(packages);
-        if (!result.succeeded() && lists.isEmpty()) {
+        var archives = result.succeeded() ? wanted(packages) : List.<String>of();
+        if (isComplete(packages, archives)) {
+            return archives;
+        }
+        if (lists.isEmpty()) {
             var refresh = refreshLists();
             result = refresh.succeeded() ? download(packages) : refresh;
         }
         if (!result.succeeded()) {
             throw Failures.notFetched(packages, result, work);
         }
+        return wanted(packages);
+    }
+
+    /** apt skips an installed package that its lists do not have, and still succeeds. */
+    private static boolean isComplete(PackageSet packages, List<String> archives) {
+        return packages.names().stream()
+                .allMatch(name -> archives.stream().anyMatch(file -> file.startsWith(name + "_")));
     }
 
     private Execution download(PackageSet packages) {

@@ -83,6 +83,16 @@ class FetchedPackagesTest {
     }
 
     @Test
+    void toolsAreFetchedAlthoughDpkgListsThemAsInstalled() throws Exception {
+        var entry = "Package: %s\nStatus: install ok installed\nVersion: 1\nArchitecture: all\n\n";
+        Files.writeString(
+                directory.resolve("status"),
+                entry.formatted("nftables") + entry.formatted("iproute2"));
+        tools.fetch(step -> {});
+        assertThat(output(tools.bin().resolve("nft"))).isEqualTo("nft 1");
+    }
+
+    @Test
     void newerPackagesAreReportedAndInstalled() throws Exception {
         fetchEngine();
         tools.fetch(step -> {});
