@@ -158,6 +158,8 @@ record Readiness(List<NodeReport> nodes) {
         return of(
                 nodes.stream()
                         .filter(node -> !heartbeat(node).isBefore(second) && !isLost(node))
+                        .filter(node ->
+                                !NetworkRulesCondition.isPending(node.getStatus().getConditions()))
                         .toList());
     }
 

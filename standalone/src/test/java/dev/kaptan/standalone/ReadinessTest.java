@@ -79,6 +79,9 @@ class ReadinessTest {
         assertThat(reports.getFirst().warningLine()).contains("Warning: on a, no nft");
         var status = new StatusReport("", "ok", reports, List.of(), List.of(), List.of(), "");
         assertThat(status.table()).contains("warning a: no nft");
+
+        node.getStatus().getConditions().getLast().setStatus("Unknown");
+        assertThat(since(node)).as("up waits for the first attempt").isEmpty();
     }
 
     /** Controllers on another machine write that a node is lost. */

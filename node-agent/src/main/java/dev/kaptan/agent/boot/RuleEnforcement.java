@@ -1,5 +1,6 @@
 package dev.kaptan.agent.boot;
 
+import dev.kaptan.agent.node.NetworkRulesCondition;
 import dev.kaptan.agent.spec.PodFacts;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.meta.Selectors;
@@ -29,14 +30,15 @@ record RuleEnforcement(
         @Nullable Informer<NetworkPolicy> cache,
         @Nullable Path tools) {
 
-    private static final String PENDING = "the rules have not been written yet";
-
     /** Why the rules are not installed; null if they are. Waits a while for the first attempt. */
     @Nullable String failure() {
         if (proxy.failure() == null && proxy.works()) {
             return null;
         }
-        var reason = Objects.requireNonNullElse(proxy.failure(), PENDING);
+        var reason = proxy.failure();
+        if (reason == null) {
+            return NetworkRulesCondition.PENDING;
+        }
         var fetch = tools == null ? null : new NetworkTools(tools).failure();
         return fetch == null ? reason : reason + "; " + fetch;
     }
@@ -77,6 +79,6 @@ record RuleEnforcement(
         if (proxy.settle() || !isolates(pod)) {
             return null;
         }
-        return Objects.requireNonNullElse(failure(), PENDING);
+        return Objects.requireNonNullElse(failure(), NetworkRulesCondition.PENDING);
     }
 }

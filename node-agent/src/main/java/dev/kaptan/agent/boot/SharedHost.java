@@ -1,5 +1,7 @@
 package dev.kaptan.agent.boot;
 
+import dev.kaptan.agent.node.NetworkRulesCondition;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +15,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class SharedHost {
 
-    private static final long START_SECONDS = 20;
+    private static final long START_SECONDS = 5;
 
     private final CompletableFuture<HostServices> services = new CompletableFuture<>();
 
@@ -34,7 +36,7 @@ public final class SharedHost {
             Thread.currentThread().interrupt();
             return null;
         } catch (ExecutionException | TimeoutException e) {
-            return "the service proxy has not started yet";
+            return NetworkRulesCondition.PENDING;
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.node;
 
 import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,42 @@ public final class NetworkRulesCondition {
     public static final String TYPE = "NetworkRulesUnavailable";
 
     /** How the condition's message begins; the launcher looks for it in the output of a start. */
-    static final String SUMMARY = "Services do not work and NetworkPolicies are not enforced: ";
+    private static final String SUMMARY =
+            "Services do not work and NetworkPolicies are not enforced: ";
+
+    /** In place of a failure until the first attempt has ended; the status is then Unknown. */
+    public static final String PENDING = "the rules have not been written yet";
 
     private NetworkRulesCondition() {}
 
-    /** The condition's message; null if the Node does not have the condition. */
+    /**
+     * Returns the condition without its times.
+     *
+     * @param failure why the rules are not installed, or {@link #PENDING}
+     */
+    static NodeCondition of(String failure) {
+        var condition = new NodeConditionBuilder().withType(TYPE);
+        return failure.equals(PENDING)
+                ? condition
+                        .withStatus("Unknown")
+                        .withReason("RulesPending")
+                        .withMessage(PENDING)
+                        .build()
+                : condition
+                        .withStatus("True")
+                        .withReason("RulesNotInstalled")
+                        .withMessage(SUMMARY + failure)
+                        .build();
+    }
+
+    /** Whether the Node cannot say yet if its rules work. */
+    public static boolean isPending(List<NodeCondition> conditions) {
+        return conditions.stream()
+                .anyMatch(
+                        each -> TYPE.equals(each.getType()) && "Unknown".equals(each.getStatus()));
+    }
+
+    /** The condition's message; null unless the condition is True. */
     public static @Nullable String message(List<NodeCondition> conditions) {
         return conditions.stream()
                 .filter(each -> TYPE.equals(each.getType()) && "True".equals(each.getStatus()))

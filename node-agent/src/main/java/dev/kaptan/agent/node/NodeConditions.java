@@ -30,12 +30,7 @@ final class NodeConditions {
         conditions.add(disk(facts));
         conditions.add(processes(facts));
         if (facts.rulesFailure() != null) {
-            conditions.add(
-                    condition(
-                            NetworkRulesCondition.TYPE,
-                            true,
-                            "RulesNotInstalled",
-                            NetworkRulesCondition.SUMMARY + facts.rulesFailure()));
+            conditions.add(NetworkRulesCondition.of(facts.rulesFailure()));
         }
         conditions.add(ready(facts));
         conditions.forEach(condition -> date(condition, before, now));

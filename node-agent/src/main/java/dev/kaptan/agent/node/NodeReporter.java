@@ -118,7 +118,8 @@ public final class NodeReporter implements Runnable {
             }
             incomplete = 0;
             lastFailure = "";
-            return facts.failure() == null ? BEAT : LOOK_FOR_ENGINE;
+            boolean pending = NetworkRulesCondition.PENDING.equals(facts.rulesFailure());
+            return facts.failure() == null && !pending ? BEAT : LOOK_FOR_ENGINE;
         } catch (RuntimeException e) {
             if (announced || incomplete >= PATIENCE) {
                 tell(rootCause(e));

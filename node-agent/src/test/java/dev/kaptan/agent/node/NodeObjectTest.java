@@ -108,6 +108,25 @@ class NodeObjectTest {
         assertThat(status.getAllocatable().get("pods")).hasToString("110");
     }
 
+    /** A slow start must not raise an alarm. */
+    @Test
+    void rulesThatAreStillBeingWrittenAreNoFailure() {
+        var facts =
+                new NodeFacts(
+                        MACHINE,
+                        null,
+                        List.of(),
+                        1,
+                        PAGES,
+                        Set.of(),
+                        "machine",
+                        "boot",
+                        NetworkRulesCondition.PENDING);
+        var conditions = object(1).status(facts, List.of(), NOW).getConditions();
+        assertThat(NetworkRulesCondition.isPending(conditions)).isTrue();
+        assertThat(NetworkRulesCondition.message(conditions)).isNull();
+    }
+
     /** What is set aside for huge pages is no memory that Pods could have. */
     @Test
     void givesAwayHugePagesInWholePages() {
