@@ -169,7 +169,7 @@ record ClusterOptions(
                 services,
                 etcd,
                 advertiseAddress,
-                controlPlane);
+                controlPlane, allowExternalTraffic);
     }
 
     List<String> nodeNames() {

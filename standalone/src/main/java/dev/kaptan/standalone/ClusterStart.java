@@ -83,6 +83,7 @@ final class ClusterStart implements AutoCloseable {
                     options.store(pki),
                     readiness.describe(options)
                             + PodNetworkChoice.tell(pki, mode)
+                            + EngineCommand.notice(options.dataDirectory())
                             + manifests.describe()
                             + PageLink.describe(pki.kubeconfig("kubeconfig"))
                             + note);

@@ -33,6 +33,7 @@ import java.nio.file.Path;
             AuditCommand.class,
             WhyCommand.class,
             CheckCommand.class,
+            EngineCommand.class,
             ResetCommand.class,
             VersionCommand.class,
             TokenCommand.class,

@@ -88,7 +88,8 @@ final class RunCommand implements Callable<Integer> {
                         ServiceNetworkChoice.of(dataDirectory).choose(store),
                         store,
                         address(config.get(Setting.APISERVER_ADVERTISE_ADDRESS), plane),
-                        plane);
+                        plane,
+                        Boolean.parseBoolean(config.get(Setting.ALLOW_EXTERNAL_TRAFFIC)));
         requireOwn(options.advertiseAddress());
         return options;
     }

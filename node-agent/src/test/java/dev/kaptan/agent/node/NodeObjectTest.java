@@ -43,7 +43,7 @@ class NodeObjectTest {
 
     private static NodeFacts facts(String failure) {
         return new NodeFacts(
-                MACHINE, failure, List.of(), 100 << 20, PAGES, Set.of(), "machine", "boot");
+                MACHINE, failure, List.of(), 100 << 20, PAGES, Set.of(), "machine", "boot", null);
     }
 
     private static NodeStatus status(int nodesOnEngine) {
@@ -108,6 +108,25 @@ class NodeObjectTest {
         assertThat(status.getAllocatable().get("pods")).hasToString("110");
     }
 
+    /** A slow start must not raise an alarm. */
+    @Test
+    void rulesThatAreStillBeingWrittenAreNoFailure() {
+        var facts =
+                new NodeFacts(
+                        MACHINE,
+                        null,
+                        List.of(),
+                        1,
+                        PAGES,
+                        Set.of(),
+                        "machine",
+                        "boot",
+                        NetworkRulesCondition.PENDING);
+        var conditions = object(1).status(facts, List.of(), NOW).getConditions();
+        assertThat(NetworkRulesCondition.isPending(conditions)).isTrue();
+        assertThat(NetworkRulesCondition.message(conditions)).isNull();
+    }
+
     /** What is set aside for huge pages is no memory that Pods could have. */
     @Test
     void givesAwayHugePagesInWholePages() {
@@ -120,7 +139,8 @@ class NodeObjectTest {
                         Map.of("hugepages-2Mi", 1L << 30, "hugepages-1Gi", 0L),
                         Set.of(),
                         "machine",
-                        "boot");
+                        "boot",
+                        null);
         var status = object(3).status(facts, List.of(), NOW);
         assertThat(status.getCapacity().get("hugepages-2Mi")).hasToString("1Gi");
         assertThat(status.getAllocatable().get("hugepages-2Mi")).hasToString("340Mi");

@@ -92,6 +92,14 @@ public record ConfigFile(Path dataDirectory) {
         Files.move(scratch, path(), StandardCopyOption.ATOMIC_MOVE);
     }
 
+    /** So that numbers and booleans are written without quotes. */
+    private static Object typed(String value) {
+        if (value.matches("true|false")) {
+            return Boolean.valueOf(value);
+        }
+        return value.matches("\\d{1,9}") ? Integer.valueOf(value) : value;
+    }
+
     private static String render(ClusterConfig config) {
         var yaml =
                 new Dump(
@@ -107,8 +115,7 @@ public record ConfigFile(Path dataDirectory) {
             if (value == null) {
                 text.append("#").append(setting.key()).append(":\n");
             } else {
-                Object typed = value.matches("\\d{1,9}") ? Integer.valueOf(value) : value;
-                text.append(yaml.dumpToString(Map.of(setting.key(), typed)));
+                text.append(yaml.dumpToString(Map.of(setting.key(), typed(value))));
             }
         }
         return text.toString();

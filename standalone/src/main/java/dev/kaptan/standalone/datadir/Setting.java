@@ -14,6 +14,7 @@ public enum Setting {
     ENGINE(null, "docker, embedded, simulated or the address of a Docker engine"),
     MEMORY(null, "Heap limit, such as 2Gi. The default is a quarter of the host's memory"),
     APISERVER_ADVERTISE_ADDRESS(null, "Address at which other hosts reach this one"),
+    ALLOW_EXTERNAL_TRAFFIC(null, "true lets other hosts reach node ports, Pods and Services"),
     POD_NETWORK(null, "How hosts reach each other's Pods: auto, routes or vxlan"),
     MANIFESTS(null, "Folder of manifests that the cluster is kept in sync with"),
     ETCD_SERVERS(null, "URLs of an etcd to use instead of Kaptan's own store"),
@@ -61,6 +62,7 @@ public enum Setting {
             }
             case PORT, STATE_PORT, STATE_MEMBERS, NODES -> require(value, "\\d{1,9}", "a number");
             case LOGGING_FORMAT -> require(value, "text|json", "text or json");
+            case ALLOW_EXTERNAL_TRAFFIC -> require(value, "true|false", "true or false");
             case MEMORY -> MemorySize.parse(value);
             case ENGINE, APISERVER_ADVERTISE_ADDRESS, POD_NETWORK, ETCD_SERVERS ->
                     require(value, "\\S.*", "a value");

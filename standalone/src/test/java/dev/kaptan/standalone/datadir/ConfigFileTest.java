@@ -30,7 +30,8 @@ class ConfigFileTest {
                     setting,
                     switch (setting) {
                         case PORT, STATE_PORT, STATE_MEMBERS, NODES -> "3";
-                        case MEMORY -> "2Gi";
+                        case ALLOW_EXTERNAL_TRAFFIC -> "true";
+ case MEMORY -> "2Gi";
                         case LOGGING_FORMAT -> "json";
                         default -> "a: #b 'c'";
                     });
