@@ -169,7 +169,8 @@ record ClusterOptions(
                 services,
                 etcd,
                 advertiseAddress,
-                controlPlane, allowExternalTraffic);
+                controlPlane,
+                allowExternalTraffic);
     }
 
     List<String> nodeNames() {

@@ -1,7 +1,7 @@
 package dev.kaptan.standalone;
 
-import dev.kaptan.service.ProgressDeadline;
 import dev.kaptan.agent.node.NetworkRulesCondition;
+import dev.kaptan.service.ProgressDeadline;
 import dev.kaptan.standalone.pki.ClusterPki;
 
 import io.fabric8.kubernetes.api.model.Node;

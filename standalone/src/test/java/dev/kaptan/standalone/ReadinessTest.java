@@ -3,6 +3,7 @@ package dev.kaptan.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.standalone.Readiness.NodeReport;
+import dev.kaptan.standalone.supervisor.Restarts;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -77,7 +78,16 @@ class ReadinessTest {
                         .build();
         var reports = since(node);
         assertThat(reports.getFirst().warningLine()).contains("Warning: on a, no nft");
-        var status = new StatusReport("", "ok", reports, List.of(), List.of(), List.of(), "");
+        var status =
+                new StatusReport(
+                        "",
+                        "ok",
+                        reports,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        "",
+                        new Restarts(0, "", ""));
         assertThat(status.table()).contains("warning a: no nft");
 
         node.getStatus().getConditions().getLast().setStatus("Unknown");

@@ -17,7 +17,6 @@ import dev.kaptan.network.ingress.IngressProxy;
 import dev.kaptan.network.machine.MachineRoutes;
 import dev.kaptan.network.policy.NetworkPolicies;
 import dev.kaptan.network.proxy.KernelFlows;
-import dev.kaptan.network.proxy.LocalHost;
 import dev.kaptan.network.proxy.PodHostPort;
 import dev.kaptan.network.proxy.ProgramFlows;
 import dev.kaptan.network.proxy.ProxySettings;

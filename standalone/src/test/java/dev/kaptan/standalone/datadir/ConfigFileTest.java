@@ -31,7 +31,7 @@ class ConfigFileTest {
                     switch (setting) {
                         case PORT, STATE_PORT, STATE_MEMBERS, NODES -> "3";
                         case ALLOW_EXTERNAL_TRAFFIC -> "true";
- case MEMORY -> "2Gi";
+                        case MEMORY -> "2Gi";
                         case LOGGING_FORMAT -> "json";
                         default -> "a: #b 'c'";
                     });
