@@ -57,20 +57,30 @@ class RequestTargetTest {
         return new Destination.Forward(target, rewrite, headers -> {}, headers -> {}, null, null);
     }
 
+    /** The proxy's pool may open a connection and leave it idle, which must not block others. */
     private void serve() {
-        while (!backend.isClosed()) {
-            try (var socket = backend.accept()) {
-                var in = reader(socket);
-                var line = in.readLine();
-                if (line != null) {
-                    received = line.substring(line.indexOf(' ') + 1, line.lastIndexOf(' '));
-                    in.lines().takeWhile(header -> !header.isEmpty()).forEach(header -> {});
-                    var response = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n" + PLAIN + "\r\n";
-                    socket.getOutputStream().write(response.getBytes(ISO_8859_1));
-                }
-            } catch (IOException e) {
-                // the test is over
+        try {
+            while (true) {
+                var socket = backend.accept();
+                Thread.ofVirtual().start(() -> respond(socket));
             }
+        } catch (IOException e) {
+            // the test is over
+        }
+    }
+
+    private void respond(Socket socket) {
+        try (socket) {
+            var in = reader(socket);
+            var line = in.readLine();
+            if (line != null) {
+                received = line.substring(line.indexOf(' ') + 1, line.lastIndexOf(' '));
+                in.lines().takeWhile(header -> !header.isEmpty()).forEach(header -> {});
+                var response = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n" + PLAIN + "\r\n";
+                socket.getOutputStream().write(response.getBytes(ISO_8859_1));
+            }
+        } catch (IOException e) {
+            // the proxy has closed an idle connection
         }
     }
 
