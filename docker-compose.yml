@@ -9,6 +9,7 @@ x-kaptan: &kaptan
   image: kaptan:latest
   build:
     context: .
+    dockerfile: cli/Dockerfile
     args:
       BUILD_IMAGE: ${KAPTAN_BUILD_IMAGE:-maven:3-eclipse-temurin-25}
       RUNTIME_IMAGE: ${KAPTAN_RUNTIME_IMAGE:-eclipse-temurin:25-jre}

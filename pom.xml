@@ -29,31 +29,32 @@
   </scm>
 
   <modules>
-    <module>api-model-generator</module>
-    <module>api-model</module>
-    <module>cel</module>
-    <module>api-engine</module>
-    <module>etcd-api</module>
-    <module>cri-api</module>
-    <module>csi-api</module>
-    <module>service-runtime</module>
-    <module>state-service</module>
-    <module>state-postgresql</module>
-    <module>state-tools</module>
-    <module>conformance</module>
-    <module>api-gateway</module>
-    <module>client-runtime</module>
+    <module>libraries/support</module>
+    <module>libraries/api-model-generator</module>
+    <module>libraries/api-model</module>
+    <module>libraries/cel</module>
+    <module>libraries/protocols/etcd</module>
+    <module>libraries/protocols/cri</module>
+    <module>libraries/protocols/csi</module>
+    <module>api-gateway/engine</module>
+    <module>libraries/client</module>
+    <module>state-service/app</module>
+    <module>state-service/postgresql</module>
+    <module>state-service/tools</module>
+    <module>testing/e2e</module>
+    <module>api-gateway/ui</module>
+    <module>api-gateway/app</module>
     <module>scheduler-service</module>
     <module>controller-service</module>
-    <module>kaptan-junit</module>
-    <module>kaptan-junit-spring</module>
-    <module>container-runtime</module>
-    <module>node-network</module>
-    <module>node-agent</module>
-    <module>standalone</module>
-    <module>state-proof</module>
-    <module>benchmarks</module>
-    <module>architecture</module>
+    <module>node-agent/runtime</module>
+    <module>node-agent/network</module>
+    <module>node-agent/app</module>
+    <module>junit/core</module>
+    <module>junit/spring</module>
+    <module>cli</module>
+    <module>testing/store-robustness</module>
+    <module>testing/benchmarks</module>
+    <module>testing/architecture</module>
   </modules>
 
   <properties>
@@ -132,82 +133,87 @@
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>api-model-generator</artifactId>
+        <artifactId>kaptan-api-model-generator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>api-model</artifactId>
+        <artifactId>kaptan-api-model</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>cel</artifactId>
+        <artifactId>kaptan-cel</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>api-engine</artifactId>
+        <artifactId>kaptan-api-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>etcd-api</artifactId>
+        <artifactId>kaptan-etcd-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>cri-api</artifactId>
+        <artifactId>kaptan-cri-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>service-runtime</artifactId>
+        <artifactId>kaptan-support</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>state-service</artifactId>
+        <artifactId>kaptan-state-service</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>state-postgresql</artifactId>
+        <artifactId>kaptan-state-postgresql</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>state-tools</artifactId>
+        <artifactId>kaptan-state-tools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>state-proof</artifactId>
+        <artifactId>kaptan-store-robustness</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>conformance</artifactId>
+        <artifactId>kaptan-e2e</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>api-gateway</artifactId>
+        <artifactId>kaptan-ui</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>client-runtime</artifactId>
+        <artifactId>kaptan-api-gateway</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>scheduler-service</artifactId>
+        <artifactId>kaptan-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>controller-service</artifactId>
+        <artifactId>kaptan-scheduler-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-controller-service</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -217,22 +223,22 @@
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>container-runtime</artifactId>
+        <artifactId>kaptan-container-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>node-network</artifactId>
+        <artifactId>kaptan-node-network</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>node-agent</artifactId>
+        <artifactId>kaptan-node-agent</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>standalone</artifactId>
+        <artifactId>kaptan-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <!-- Jetty serves every service: a quarter of Tomcat's heap per watcher (docs/adr). -->
@@ -468,7 +474,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Standalone's scenarios on a real etcd 3.5: mvn -P on-etcd -pl standalone -am verify -->
+    <!-- Standalone's scenarios on a real etcd 3.5: mvn -P on-etcd -pl cli -am verify -->
     <profile>
       <id>on-etcd</id>
       <properties>

@@ -1,7 +1,7 @@
 # One image for the five services; each container starts the one that its command names.
 #
 # Where no registry is reached, build the jars outside (./kaptan version) and copy them:
-#   docker build --build-arg SOURCE=prebuilt .
+#   docker build -f cli/Dockerfile --build-arg SOURCE=prebuilt .
 ARG BUILD_IMAGE=maven:3-eclipse-temurin-25
 ARG RUNTIME_IMAGE=eclipse-temurin:25-jre
 ARG SOURCE=build
@@ -9,11 +9,11 @@ ARG SOURCE=build
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /src
 COPY . .
-RUN tools/maven -B -ntp -q -Dmaven.test.skip=true -pl standalone -am package && cp -r standalone/target/kaptan /kaptan
+RUN tools/maven -B -ntp -q -Dmaven.test.skip=true -pl cli -am package && cp -r cli/target/kaptan /kaptan
 
 FROM scratch AS prebuilt
-COPY standalone/target/kaptan/lib /kaptan/lib
-COPY standalone/target/kaptan/postgresql /kaptan/postgresql
+COPY cli/target/kaptan/lib /kaptan/lib
+COPY cli/target/kaptan/postgresql /kaptan/postgresql
 
 FROM ${SOURCE} AS distribution
 
@@ -26,6 +26,6 @@ ENV JAVA_TOOL_OPTIONS="-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms48m -XX
 # cache of its own that takes less of the memory of each member.
 RUN java -XX:AOTCacheOutput=/opt/kaptan/kaptan.aot -Xlog:aot=off -Xlog:cds=off -cp "/opt/kaptan/lib/*" dev.kaptan.standalone.Main train \
     && java -XX:AOTCacheOutput=/opt/kaptan/dev.kaptan.state.StateApplication.aot -Xlog:aot=off -Xlog:cds=off -cp "/opt/kaptan/lib/*" dev.kaptan.standalone.Main train --store
-COPY tools/image-entrypoint /opt/kaptan/entrypoint
+COPY cli/image-entrypoint /opt/kaptan/entrypoint
 ENTRYPOINT ["/opt/kaptan/entrypoint"]
 CMD ["dev.kaptan.standalone.Main", "--help"]

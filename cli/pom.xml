@@ -8,8 +8,8 @@
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>standalone</artifactId>
-  <name>Kaptan :: standalone</name>
+  <artifactId>kaptan-cli</artifactId>
+  <name>Kaptan :: cli</name>
   <description>The five services in one JVM; PKI and kubeconfig; target of the kaptan command</description>
 
   <properties>
@@ -21,37 +21,37 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>service-runtime</artifactId>
+      <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>state-service</artifactId>
+      <artifactId>kaptan-state-service</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>state-tools</artifactId>
+      <artifactId>kaptan-state-tools</artifactId>
     </dependency>
     <!-- Lies in a folder of its own, for stores that are started with it on their class path. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>state-postgresql</artifactId>
+      <artifactId>kaptan-state-postgresql</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-gateway</artifactId>
+      <artifactId>kaptan-api-gateway</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>scheduler-service</artifactId>
+      <artifactId>kaptan-scheduler-service</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>controller-service</artifactId>
+      <artifactId>kaptan-controller-service</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>node-agent</artifactId>
+      <artifactId>kaptan-node-agent</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -102,19 +102,19 @@
       <dependencies>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>conformance</artifactId>
+          <artifactId>kaptan-e2e</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>csi-api</artifactId>
+          <artifactId>kaptan-csi-api</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>api-engine</artifactId>
+          <artifactId>kaptan-api-engine</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -8,7 +8,7 @@
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>controller-service</artifactId>
+  <artifactId>kaptan-controller-service</artifactId>
   <name>Kaptan :: controller-service</name>
   <description>One package a controller</description>
 
@@ -21,15 +21,15 @@
     <!-- What objects use of quotas, as the API server charges it. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-model</artifactId>
+      <artifactId>kaptan-api-model</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>service-runtime</artifactId>
+      <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>client-runtime</artifactId>
+      <artifactId>kaptan-client</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -38,7 +38,7 @@
     <!-- The API server that the scenarios of the tests run on. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-engine</artifactId>
+      <artifactId>kaptan-api-engine</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -8,7 +8,7 @@
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>scheduler-service</artifactId>
+  <artifactId>kaptan-scheduler-service</artifactId>
   <name>Kaptan :: scheduler-service</name>
   <description>Queue, scheduling framework, plugins, binding</description>
 
@@ -20,20 +20,20 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>cel</artifactId>
+      <artifactId>kaptan-cel</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>service-runtime</artifactId>
+      <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>client-runtime</artifactId>
+      <artifactId>kaptan-client</artifactId>
     </dependency>
     <!-- The API server that the tests bind, mark and delete Pods on. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-engine</artifactId>
+      <artifactId>kaptan-api-engine</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

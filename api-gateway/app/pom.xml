@@ -7,19 +7,20 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>api-gateway</artifactId>
+  <artifactId>kaptan-api-gateway</artifactId>
   <name>Kaptan :: api-gateway</name>
   <description>Spring Boot shell of the API engine: HTTP, WebSocket and TLS on Jetty, Spring Security, streams to the node agents</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>service-runtime</artifactId>
+      <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-engine</artifactId>
+      <artifactId>kaptan-api-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -62,26 +63,16 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>etcd-api</artifactId>
+      <artifactId>kaptan-etcd-api</artifactId>
     </dependency>
     <!-- KMS plug-ins. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>cri-api</artifactId>
+      <artifactId>kaptan-cri-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.webjars</groupId>
-      <artifactId>swagger-ui</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>preact</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.mvnpm</groupId>
-      <artifactId>htm</artifactId>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-ui</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -119,12 +110,12 @@
       <dependencies>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>conformance</artifactId>
+          <artifactId>kaptan-e2e</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>api-engine</artifactId>
+          <artifactId>kaptan-api-engine</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

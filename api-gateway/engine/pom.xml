@@ -7,8 +7,9 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>api-engine</artifactId>
+  <artifactId>kaptan-api-engine</artifactId>
   <name>Kaptan :: api-engine</name>
   <description>The API server as a library: verbs on resources, registry of kinds, admission, authorizers, watch cache, discovery. No Spring</description>
 
@@ -20,15 +21,15 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-model</artifactId>
+      <artifactId>kaptan-api-model</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>cel</artifactId>
+      <artifactId>kaptan-cel</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>service-runtime</artifactId>
+      <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

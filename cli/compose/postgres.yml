@@ -1,5 +1,5 @@
 # The cluster of docker-compose.yml with its state in PostgreSQL:
-#   docker compose -f docker-compose.yml -f docker-compose.postgres.yml up --build -d --wait
+#   docker compose -f docker-compose.yml -f cli/compose/postgres.yml up --build -d --wait
 services:
   database:
     image: postgres:16

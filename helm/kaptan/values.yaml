@@ -1,4 +1,4 @@
-# One image has all services; see the Dockerfile of the project.
+# One image has all services; see cli/Dockerfile.
 image:
   repository: kaptan
   tag: latest

@@ -7,9 +7,10 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kaptan-junit</artifactId>
-  <name>Kaptan :: kaptan-junit</name>
+  <name>Kaptan :: junit</name>
   <description>A Kubernetes cluster inside a JUnit test: API server, controllers, scheduler and simulated nodes. No Docker, no Spring</description>
 
   <properties>
@@ -20,12 +21,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-engine</artifactId>
+      <artifactId>kaptan-api-engine</artifactId>
     </dependency>
     <!-- The controllers and the scheduler without the Spring shells around them. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>client-runtime</artifactId>
+      <artifactId>kaptan-client</artifactId>
       <exclusions>
         <exclusion>
           <groupId>org.springframework.boot</groupId>
@@ -39,21 +40,21 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>controller-service</artifactId>
+      <artifactId>kaptan-controller-service</artifactId>
       <exclusions>
         <exclusion>
           <groupId>dev.kaptan</groupId>
-          <artifactId>client-runtime</artifactId>
+          <artifactId>kaptan-client</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>scheduler-service</artifactId>
+      <artifactId>kaptan-scheduler-service</artifactId>
       <exclusions>
         <exclusion>
           <groupId>dev.kaptan</groupId>
-          <artifactId>client-runtime</artifactId>
+          <artifactId>kaptan-client</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

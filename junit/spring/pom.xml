@@ -7,9 +7,10 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kaptan-junit-spring</artifactId>
-  <name>Kaptan :: kaptan-junit-spring</name>
+  <name>Kaptan :: junit-spring</name>
   <description>The cluster of kaptan-junit for applications of Spring Boot</description>
 
   <properties>

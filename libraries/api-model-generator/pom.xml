@@ -7,8 +7,9 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>api-model-generator</artifactId>
+  <artifactId>kaptan-api-model-generator</artifactId>
   <name>Kaptan :: api-model-generator</name>
   <description>Build-time: reads schemas off the published Kubernetes model and compiles them with our declarations into an index</description>
 

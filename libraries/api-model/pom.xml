@@ -7,8 +7,9 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>api-model</artifactId>
+  <artifactId>kaptan-api-model</artifactId>
   <name>Kaptan :: api-model</name>
   <description>Kinds as data: schemas, selectors, quantities, patches, Status, OpenAPI documents. No Spring</description>
 
@@ -23,7 +24,7 @@
     <!-- Build-time only: its classes run while this module is built and are not shipped. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-model-generator</artifactId>
+      <artifactId>kaptan-api-model-generator</artifactId>
       <scope>provided</scope>
       <optional>true</optional>
     </dependency>

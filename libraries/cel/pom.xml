@@ -7,8 +7,9 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>cel</artifactId>
+  <artifactId>kaptan-cel</artifactId>
   <name>Kaptan :: cel</name>
   <description>The Common Expression Language as Kubernetes speaks it: its libraries, types of schemas, cost limits, validation rules. No Spring</description>
 
@@ -20,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-model</artifactId>
+      <artifactId>kaptan-api-model</artifactId>
     </dependency>
     <!-- Parser and type checker alone: the evaluator is ours (docs/adr/0017). -->
     <dependency>

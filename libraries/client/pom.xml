@@ -7,9 +7,10 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>client-runtime</artifactId>
-  <name>Kaptan :: client-runtime</name>
+  <artifactId>kaptan-client</artifactId>
+  <name>Kaptan :: client</name>
   <description>What a controller needs around the fabric8 client: informers, keyed work queue, leader election, event recorder</description>
 
   <properties>
@@ -20,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>service-runtime</artifactId>
+      <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -60,7 +61,7 @@
     <!-- The API server that tells users of the tests apart. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-engine</artifactId>
+      <artifactId>kaptan-api-engine</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

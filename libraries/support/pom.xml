@@ -7,9 +7,10 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>service-runtime</artifactId>
-  <name>Kaptan :: service-runtime</name>
+  <artifactId>kaptan-support</artifactId>
+  <name>Kaptan :: support</name>
   <description>What the process of every service does alike: returning heap at rest, patient HTTP servers, shared calls</description>
 
   <properties>

@@ -7,19 +7,20 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>node-agent</artifactId>
+  <artifactId>kaptan-node-agent</artifactId>
   <name>Kaptan :: node-agent</name>
   <description>Kubelet over a ContainerRuntime port with a docker-java adapter</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>service-runtime</artifactId>
+      <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>client-runtime</artifactId>
+      <artifactId>kaptan-client</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -27,21 +28,21 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>container-runtime</artifactId>
+      <artifactId>kaptan-container-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>node-network</artifactId>
+      <artifactId>kaptan-node-network</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>csi-api</artifactId>
+      <artifactId>kaptan-csi-api</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- The API server that the agents of the tests run on. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-engine</artifactId>
+      <artifactId>kaptan-api-engine</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Certificates for the tests of the kubelet API. -->
@@ -64,7 +65,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>csi-api</artifactId>
+          <artifactId>kaptan-csi-api</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

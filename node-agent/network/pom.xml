@@ -7,19 +7,20 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>node-network</artifactId>
+  <artifactId>kaptan-node-network</artifactId>
   <name>Kaptan :: node-network</name>
   <description>What makes Services answer on a host: the rules of the service proxy, and names</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>client-runtime</artifactId>
+      <artifactId>kaptan-client</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>service-runtime</artifactId>
+      <artifactId>kaptan-support</artifactId>
     </dependency>
     <!-- The server side comes with client-runtime. -->
     <dependency>

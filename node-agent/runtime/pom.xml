@@ -7,15 +7,16 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>container-runtime</artifactId>
+  <artifactId>kaptan-container-runtime</artifactId>
   <name>Kaptan :: container-runtime</name>
   <description>The ContainerRuntime port and its adapters, to Docker and to the CRI. No Spring, no Kubernetes</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>cri-api</artifactId>
+      <artifactId>kaptan-cri-api</artifactId>
     </dependency>
     <!-- Commands and models only: requests travel over the JDK's own unix-domain sockets (runtime.http). -->
     <dependency>

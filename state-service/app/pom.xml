@@ -7,15 +7,16 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>state-service</artifactId>
+  <artifactId>kaptan-state-service</artifactId>
   <name>Kaptan :: state-service</name>
   <description>etcd-v3 gRPC API over MVCC over a replicated log</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>service-runtime</artifactId>
+      <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -43,7 +44,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>etcd-api</artifactId>
+      <artifactId>kaptan-etcd-api</artifactId>
     </dependency>
     <!-- bcrypt alone: the jar needs nothing of Spring for it. -->
     <dependency>

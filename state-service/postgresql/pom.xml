@@ -7,15 +7,16 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>state-postgresql</artifactId>
+  <artifactId>kaptan-state-postgresql</artifactId>
   <name>Kaptan :: state-postgresql</name>
   <description>Plug-in of the state service that keeps its data in PostgreSQL</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>state-service</artifactId>
+      <artifactId>kaptan-state-service</artifactId>
     </dependency>
     <!-- Libraries, not Boot's starters: nothing is configured by being on the class path. -->
     <dependency>
@@ -58,7 +59,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>state-service</artifactId>
+          <artifactId>kaptan-state-service</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -7,19 +7,20 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>state-tools</artifactId>
+  <artifactId>kaptan-state-tools</artifactId>
   <name>Kaptan :: state-tools</name>
   <description>An operator's work on a store: backup, restore, migration, status</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>state-service</artifactId>
+      <artifactId>kaptan-state-service</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>etcd-api</artifactId>
+      <artifactId>kaptan-etcd-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -40,7 +41,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>state-service</artifactId>
+          <artifactId>kaptan-state-service</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -7,23 +7,24 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>architecture</artifactId>
+  <artifactId>kaptan-architecture</artifactId>
   <name>Kaptan :: architecture</name>
   <description>Rules over the whole tree: formatting, dependencies, sizes</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>standalone</artifactId>
+      <artifactId>kaptan-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>state-postgresql</artifactId>
+      <artifactId>kaptan-state-postgresql</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>state-proof</artifactId>
+      <artifactId>kaptan-store-robustness</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
@@ -71,7 +72,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${project.basedir}/../tools/budgets</executable>
+              <executable>${project.basedir}/../../tools/budgets</executable>
             </configuration>
           </execution>
         </executions>

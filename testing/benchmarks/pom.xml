@@ -7,34 +7,35 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>benchmarks</artifactId>
+  <artifactId>kaptan-benchmarks</artifactId>
   <name>Kaptan :: benchmarks</name>
   <description>Load generators that can be pointed at any Kubernetes or etcd endpoint</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>client-runtime</artifactId>
+      <artifactId>kaptan-client</artifactId>
     </dependency>
     <!-- Its loop is measured in-process, without an API server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>scheduler-service</artifactId>
+      <artifactId>kaptan-scheduler-service</artifactId>
     </dependency>
     <!-- The cost of a policy is measured in-process, too. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>api-engine</artifactId>
+      <artifactId>kaptan-api-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>etcd-api</artifactId>
+      <artifactId>kaptan-etcd-api</artifactId>
     </dependency>
     <!-- The rules of Services and the names of a node are measured without a cluster. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>node-network</artifactId>
+      <artifactId>kaptan-node-network</artifactId>
     </dependency>
     <!-- Test classes on it are measured beside the same on fabric8's mock. -->
     <dependency>
@@ -65,7 +66,7 @@
 
   <build>
     <plugins>
-      <!-- benchmarks/run starts java with this class path. -->
+      <!-- testing/benchmarks/run starts java with this class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

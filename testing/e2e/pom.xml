@@ -7,9 +7,10 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>conformance</artifactId>
-  <name>Kaptan :: conformance</name>
+  <artifactId>kaptan-e2e</artifactId>
+  <name>Kaptan :: e2e</name>
   <description>Tests of Kubernetes' public conformance list, for any cluster that a kubeconfig leads to</description>
 
   <dependencies>
@@ -35,7 +36,7 @@
 
   <build>
     <plugins>
-      <!-- conformance/run starts java with this class path. -->
+      <!-- testing/e2e/run starts java with this class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

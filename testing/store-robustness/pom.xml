@@ -7,25 +7,26 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>state-proof</artifactId>
-  <name>Kaptan :: state-proof</name>
+  <artifactId>kaptan-store-robustness</artifactId>
+  <name>Kaptan :: store-robustness</name>
   <description>Black-box contract of any etcd v3 store, and the proof that it keeps it while its members fail</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>etcd-api</artifactId>
+      <artifactId>kaptan-etcd-api</artifactId>
     </dependency>
     <!-- Started as a process from this class path; nothing here is compiled against it. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>state-service</artifactId>
+      <artifactId>kaptan-state-service</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>state-postgresql</artifactId>
+      <artifactId>kaptan-state-postgresql</artifactId>
       <scope>runtime</scope>
     </dependency>
   </dependencies>
@@ -36,7 +37,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
-      <!-- state-proof/run starts java with this class path. -->
+      <!-- testing/store-robustness/run starts java with this class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

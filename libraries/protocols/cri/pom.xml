@@ -7,8 +7,9 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
-  <artifactId>cri-api</artifactId>
+  <artifactId>kaptan-cri-api</artifactId>
   <name>Kaptan :: cri-api</name>
   <description>Messages and stubs of what is called over unix sockets, the Container Runtime Interface and KMS plug-ins, generated from our own .proto files</description>
 

@@ -7,8 +7,9 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
-  <artifactId>csi-api</artifactId>
+  <artifactId>kaptan-csi-api</artifactId>
   <name>Kaptan :: csi-api</name>
   <description>Messages and stubs of the Container Storage Interface, of dynamic resource allocation and of plug-in registration, generated from our own .proto files</description>
 

@@ -7,8 +7,9 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
-  <artifactId>etcd-api</artifactId>
+  <artifactId>kaptan-etcd-api</artifactId>
   <name>Kaptan :: etcd-api</name>
   <description>Messages and stubs of the etcd v3 gRPC API, generated from our own .proto files</description>
 
