@@ -21,7 +21,7 @@ services:
     <<: *kaptan
     restart: "no"
     command:
-      - dev.kaptan.standalone.Main
+      - dev.kaptan.cli.Main
       - pki
       - --out=/pki
       - --server=https://127.0.0.1:${KAPTAN_PORT:-6443}
@@ -91,7 +91,7 @@ services:
     restart: "no"
     depends_on:
       gateway: {condition: service_started}
-    command: [dev.kaptan.standalone.Main, await, --kubeconfig=/keys/scheduler.conf]
+    command: [dev.kaptan.cli.Main, await, --kubeconfig=/keys/scheduler.conf]
     volumes: [scheduler-keys:/keys:ro]
 
   scheduler:

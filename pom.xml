@@ -481,7 +481,7 @@
         <kaptan.it.store>etcd</kaptan.it.store>
         <kaptan.tests.without/>
         <test>none</test>
-        <it.test>ClientsIT,KubectlOnEtcdIT,RecoveryOnEtcdIT,RefusalsIT,WorkloadsIT</it.test>
+        <it.test>ClientsIT,KubectlOnEtcdIT,RecoveryOnEtcdIT,RejectedRequestsIT,WorkloadsIT</it.test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>

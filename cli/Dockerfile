@@ -24,8 +24,8 @@ COPY --from=distribution /kaptan/postgresql /opt/kaptan/postgresql
 ENV JAVA_TOOL_OPTIONS="-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms48m -XX:MaxNewSize=48m -Xss512k -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:MarkSweepDeadRatio=0 -XX:-ShrinkHeapInSteps -XX:TrimNativeHeapInterval=60000 -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes="
 # A cache of loaded and linked classes (JEP 514) halves what a start costs. Training starts all five services once, and the store alone, for a
 # cache of its own that takes less of the memory of each member.
-RUN java -XX:AOTCacheOutput=/opt/kaptan/kaptan.aot -Xlog:aot=off -Xlog:cds=off -cp "/opt/kaptan/lib/*" dev.kaptan.standalone.Main train \
-    && java -XX:AOTCacheOutput=/opt/kaptan/dev.kaptan.state.StateApplication.aot -Xlog:aot=off -Xlog:cds=off -cp "/opt/kaptan/lib/*" dev.kaptan.standalone.Main train --store
+RUN java -XX:AOTCacheOutput=/opt/kaptan/kaptan.aot -Xlog:aot=off -Xlog:cds=off -cp "/opt/kaptan/lib/*" dev.kaptan.cli.Main train \
+    && java -XX:AOTCacheOutput=/opt/kaptan/dev.kaptan.state.StateApplication.aot -Xlog:aot=off -Xlog:cds=off -cp "/opt/kaptan/lib/*" dev.kaptan.cli.Main train --store
 COPY cli/image-entrypoint /opt/kaptan/entrypoint
 ENTRYPOINT ["/opt/kaptan/entrypoint"]
-CMD ["dev.kaptan.standalone.Main", "--help"]
+CMD ["dev.kaptan.cli.Main", "--help"]

@@ -13,7 +13,7 @@ services:
   # The certificates have to name all of them.
   pki:
     command:
-      - dev.kaptan.standalone.Main
+      - dev.kaptan.cli.Main
       - pki
       - --out=/pki
       - --server=https://127.0.0.1:${KAPTAN_PORT:-6443}

@@ -67,7 +67,7 @@
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-classpath</argument>
                 <classpath/>
-                <argument>dev.kaptan.api.model.generator.IndexCompiler</argument>
+                <argument>dev.kaptan.api.model.generator.KindIndexCompiler</argument>
                 <argument>${project.basedir}/src/main/kinds</argument>
                 <argument>${project.basedir}/src/main/protobuf</argument>
                 <argument>${project.build.outputDirectory}/dev/kaptan/api/model/builtin/index</argument>

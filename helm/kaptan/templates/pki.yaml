@@ -61,7 +61,7 @@ spec:
       - name: pki
         {{- include "kaptan.container" . | nindent 8 }}
         args:
-        - dev.kaptan.standalone.Main
+        - dev.kaptan.cli.Main
         - pki
         - --out=/work/pki
         - --keys=/work/keys

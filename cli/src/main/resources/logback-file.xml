@@ -10,7 +10,7 @@
     <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
       <maxFileSize>10MB</maxFileSize>
     </triggeringPolicy>
-    <encoder class="dev.kaptan.standalone.log.LogEncoder">
+    <encoder class="dev.kaptan.cli.log.LogEncoder">
       <format>${KAPTAN_LOGGING_FORMAT:-text}</format>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{36} - %msg%n</pattern>
     </encoder>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <configuration>
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
-    <encoder class="dev.kaptan.standalone.log.LogEncoder">
+    <encoder class="dev.kaptan.cli.log.LogEncoder">
       <format>${KAPTAN_LOGGING_FORMAT:-text}</format>
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{36} - %msg%n</pattern>
     </encoder>

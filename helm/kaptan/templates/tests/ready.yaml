@@ -17,7 +17,7 @@ spec:
   - name: await
     {{- include "kaptan.container" . | nindent 4 }}
     args:
-    - dev.kaptan.standalone.Main
+    - dev.kaptan.cli.Main
     - await
     - --kubeconfig=/keys/scheduler.conf
     - --nodes={{ .Values.simulatedNodes.count }}

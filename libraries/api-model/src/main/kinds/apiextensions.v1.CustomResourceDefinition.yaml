@@ -7,7 +7,7 @@ shortNames: [crd, crds]
 categories: [api-extensions]
 scope: Cluster
 storage: apiextensions.k8s.io/customresourcedefinitions
-strategy: DefinitionStrategy
+strategy: CrdStrategy
 subresources:
   status: {}
 columns:

@@ -1,8 +1,8 @@
 package dev.kaptan.controller;
 
 import dev.kaptan.client.boot.ServiceDefaults;
-import dev.kaptan.service.AddressCache;
-import dev.kaptan.service.HeapKeeper;
+import dev.kaptan.service.HeapShrinker;
+import dev.kaptan.service.JvmDnsCache;
 
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -25,8 +25,8 @@ public final class ControllerApplication {
 
     /** The service alone in its process; ended by a signal. */
     public static void main(String... args) {
-        AddressCache.shorten();
+        JvmDnsCache.shorten();
         start(args).registerShutdownHook();
-        HeapKeeper.start();
+        HeapShrinker.start();
     }
 }

@@ -2,11 +2,11 @@ package dev.kaptan.controller;
 
 import dev.kaptan.client.boot.ActuatorConfiguration;
 import dev.kaptan.client.boot.ClientConfiguration;
-import dev.kaptan.client.boot.Component;
-import dev.kaptan.client.boot.MetricsAccess;
+import dev.kaptan.client.boot.ComponentIdentity;
+import dev.kaptan.client.boot.MetricsAuthConfiguration;
 import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.work.Controllers;
+import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.service.HostName;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -23,20 +23,20 @@ import java.util.UUID;
 
 /** Wires the service. */
 @SpringBootConfiguration(proxyBeanMethods = false)
-@Import({ActuatorConfiguration.class, ClientConfiguration.class, MetricsAccess.class})
+@Import({ActuatorConfiguration.class, ClientConfiguration.class, MetricsAuthConfiguration.class})
 @EnableConfigurationProperties(ControllerProperties.class)
 class ControllerConfiguration {
 
     @Bean
-    Component component() {
-        return new Component("controller-manager", "kube-controller-manager", "");
+    ComponentIdentity component() {
+        return new ComponentIdentity("controller-manager", "kube-controller-manager", "");
     }
 
     @Bean(initMethod = "start", destroyMethod = "close")
     ControllerManager controllerManager(
             ControllerProperties properties,
             KubernetesClient client,
-            Controllers controllers,
+            ControllerFactory controllers,
             EventRecorder events)
             throws IOException {
         return new ControllerManager(
@@ -55,6 +55,6 @@ class ControllerConfiguration {
 
     @Bean
     HealthIndicator leadershipHealthIndicator(ControllerManager manager) {
-        return new LeadershipHealth(manager);
+        return new LeadershipHealthIndicator(manager);
     }
 }

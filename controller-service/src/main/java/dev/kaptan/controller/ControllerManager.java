@@ -1,11 +1,11 @@
 package dev.kaptan.controller;
 
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.work.Controllers;
-import dev.kaptan.controller.nodelifecycle.Heartbeats;
-import dev.kaptan.controller.term.Leadership;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.controller.manager.LeaderElectionRunner;
+import dev.kaptan.controller.nodelifecycle.NodeHeartbeatTracker;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -16,10 +16,10 @@ import java.util.List;
 
 /** All controllers of a cluster as a plain object: upstream's kube-controller-manager. */
 public final class ControllerManager implements AutoCloseable {
-    private final Leadership leadership;
+    private final LeaderElectionRunner leadership;
 
     /** What a candidate follows, too; null for a process that is the only one. */
-    private final @Nullable Informers followed;
+    private final @Nullable SharedInformers followed;
 
     /**
      * Makes the controllers; none asks the server anything before {@link #start}.
@@ -31,23 +31,23 @@ public final class ControllerManager implements AutoCloseable {
             ControllerSettings settings,
             @Nullable LeaderElectionSettings election,
             KubernetesClient client,
-            Controllers controllers,
+            ControllerFactory controllers,
             EventRecorder events,
             InstantSource clock) {
-        var heartbeats = new Heartbeats(settings.nodeMonitorGracePeriod());
-        followed = election == null ? null : new Informers(client, events.skips());
+        var heartbeats = new NodeHeartbeatTracker(settings.nodeMonitorGracePeriod());
+        followed = election == null ? null : new SharedInformers(client, events.skips());
         if (followed != null) {
             heartbeats.follow(followed, controllers.steadyClock());
         }
         leadership =
-                new Leadership(
+                new LeaderElectionRunner(
                         election,
                         client,
                         controllers,
                         events,
                         clock,
                         settings.writesAtOnce(),
-                        new ControllerLoops(settings, heartbeats));
+                        new AllControllersFactory(settings, heartbeats));
     }
 
     /** Stands for election, or leads at once without one; returns before the controllers work. */

@@ -1,6 +1,6 @@
 package dev.kaptan.controller;
 
-import dev.kaptan.controller.certificates.ClusterAuthority;
+import dev.kaptan.controller.certificates.ClusterSigningCa;
 import dev.kaptan.controller.nodeipam.CidrBlock;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 
@@ -81,8 +81,8 @@ public record ControllerProperties(
             requireFile("cluster-signing.key", key, "the PEM file of the CA's private key");
         }
 
-        private ClusterAuthority authority() throws IOException {
-            return ClusterAuthority.read(certificate, key, duration, new SecureRandom());
+        private ClusterSigningCa authority() throws IOException {
+            return ClusterSigningCa.read(certificate, key, duration, new SecureRandom());
         }
     }
 

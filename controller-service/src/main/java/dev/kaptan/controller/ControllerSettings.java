@@ -1,6 +1,6 @@
 package dev.kaptan.controller;
 
-import dev.kaptan.controller.certificates.ClusterAuthority;
+import dev.kaptan.controller.certificates.ClusterSigningCa;
 import dev.kaptan.controller.nodeipam.CidrBlock;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 
@@ -28,7 +28,7 @@ public record ControllerSettings(
         @Nullable CidrBlock loadBalancerCidr,
         @Nullable String clusterDns,
         @Nullable String rootCa,
-        @Nullable ClusterAuthority authority,
+        @Nullable ClusterSigningCa authority,
         int writesAtOnce,
         Duration nodeMonitorGracePeriod,
         EvictionRates nodeEviction,

@@ -1,15 +1,15 @@
 package dev.kaptan.controller;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.nodeipam.CidrBlock;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
-import dev.kaptan.controller.nodelifecycle.Heartbeats;
-import dev.kaptan.controller.podgc.PodGarbageController;
+import dev.kaptan.controller.nodelifecycle.NodeHeartbeatTracker;
+import dev.kaptan.controller.podgc.PodGcController;
 import dev.kaptan.controller.replicas.ReplicaController;
 import dev.kaptan.controller.simulation.SimulatedCluster;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
@@ -55,7 +55,7 @@ class ControllerAccountsTest {
     @Test
     void podsOfANodeThatIsGoneAreRemovedWithTheRightsThatThereAre() throws Exception {
         try (var cluster =
-                new SimulatedCluster(NOW, context -> new PodGarbageController(0, context))) {
+                new SimulatedCluster(NOW, context -> new PodGcController(0, context))) {
             cluster.apply(
                     """
                     apiVersion: v1
@@ -127,7 +127,7 @@ class ControllerAccountsTest {
                             return context.client();
                         });
         var loops =
-                new ControllerLoops(settings(), new Heartbeats(Duration.ofSeconds(50)))
+                new AllControllersFactory(settings(), new NodeHeartbeatTracker(Duration.ofSeconds(50)))
                         .create(noting);
         return new ControlLoop() {
             @Override

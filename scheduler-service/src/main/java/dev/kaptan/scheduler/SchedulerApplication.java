@@ -2,8 +2,8 @@ package dev.kaptan.scheduler;
 
 import dev.kaptan.client.boot.ServiceDefaults;
 import dev.kaptan.scheduler.boot.SchedulerConfiguration;
-import dev.kaptan.service.AddressCache;
-import dev.kaptan.service.HeapKeeper;
+import dev.kaptan.service.HeapShrinker;
+import dev.kaptan.service.JvmDnsCache;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -21,13 +21,13 @@ public final class SchedulerApplication {
     }
 
     public static void main(String[] args) {
-        AddressCache.shorten();
+        JvmDnsCache.shorten();
         SpringApplication application = application();
         application.setRegisterShutdownHook(true);
         // Its threads are daemons: without this the process would end at once.
         application.setKeepAlive(true);
         application.run(args);
-        HeapKeeper.start();
+        HeapShrinker.start();
     }
 
     private static SpringApplication application() {

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler;
 
-import dev.kaptan.scheduler.cluster.ClusterState;
+import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.reader.NodeReader;
 import dev.kaptan.scheduler.reader.PodReader;
@@ -19,7 +19,7 @@ final class UpstreamCluster {
     private static final Map<String, Object> ROOM =
             Map.of("cpu", "4", "memory", "8Gi", "pods", "110", "ephemeral-storage", "100Gi");
 
-    final ClusterState state = new ClusterState();
+    final SchedulerCache state = new SchedulerCache();
     final PodInfo pod;
 
     UpstreamCluster(Map<String, Object> input) {

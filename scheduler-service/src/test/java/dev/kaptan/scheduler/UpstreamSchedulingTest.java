@@ -1,12 +1,12 @@
 package dev.kaptan.scheduler;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.scheduler.framework.Decision;
-import dev.kaptan.scheduler.framework.Placement;
-import dev.kaptan.scheduler.framework.Sampling;
+import dev.kaptan.scheduler.framework.NodeSampling;
+import dev.kaptan.scheduler.framework.ScheduleResult;
+import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 import dev.kaptan.scheduler.volume.VolumeLookup;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.DynamicTest;
@@ -84,14 +84,14 @@ class UpstreamSchedulingTest {
 
     private static String answer(UpstreamCluster cluster, VolumeLookup volumes) {
         var placement =
-                new Placement(
+                new SchedulingAlgorithm(
                         StandardPlugins.filters(volumes),
                         StandardPlugins.scores(),
-                        Sampling.ADAPTIVE,
+                        NodeSampling.ADAPTIVE,
                         new SplittableRandom(1));
         return switch (placement.decide(cluster.pod, cluster.state.snapshotFor(cluster.pod))) {
-            case Decision.Place place -> place.nodeName();
-            case Decision.Nowhere nowhere -> nowhere.diagnosis().message();
+            case ScheduleResult.Scheduled place -> place.nodeName();
+            case ScheduleResult.Unschedulable nowhere -> nowhere.diagnosis().message();
         };
     }
 }

@@ -1,13 +1,13 @@
 package dev.kaptan.scheduler;
 
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.SkippedObjectListener;
+import dev.kaptan.scheduler.api.ScriptedServer;
+import dev.kaptan.scheduler.device.InformerDeviceLookup;
+import dev.kaptan.scheduler.volume.InformerCsiVolumeLimits;
+import dev.kaptan.scheduler.volume.InformerVolumeLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.cache.Informers;
-import dev.kaptan.client.cache.SkipReport;
-import dev.kaptan.scheduler.device.MirroredDevices;
-import dev.kaptan.scheduler.volume.MirroredLimits;
-import dev.kaptan.scheduler.volume.MirroredVolumes;
-import dev.kaptan.scheduler.wire.ScriptedServer;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -35,13 +35,13 @@ final class UpstreamStorage implements AutoCloseable {
                     "ResourceSlice", "/apis/resource.k8s.io/v1/resourceslices",
                     "DeviceClass", "/apis/resource.k8s.io/v1/deviceclasses");
 
-    final MirroredVolumes volumes;
-    final MirroredLimits limits;
-    final MirroredDevices devices;
+    final InformerVolumeLookup volumes;
+    final InformerCsiVolumeLimits limits;
+    final InformerDeviceLookup devices;
 
     private final ScriptedServer api = new ScriptedServer();
     private final KubernetesClient client = api.client();
-    private final Informers informers = new Informers(client, SkipReport.toLog());
+    private final SharedInformers informers = new SharedInformers(client, SkippedObjectListener.toLog());
 
     UpstreamStorage(Map<String, Object> input) throws IOException, InterruptedException {
         var objects = (List<?>) input.getOrDefault("objects", List.of());
@@ -54,9 +54,9 @@ final class UpstreamStorage implements AutoCloseable {
             var list = Map.of("metadata", Map.of("resourceVersion", "1"), "items", items);
             api.answer("GET " + path + "?limit=1000", 200, Serialization.asJson(list));
         });
-        volumes = new MirroredVolumes(informers);
-        limits = new MirroredLimits(informers);
-        devices = new MirroredDevices(informers);
+        volumes = new InformerVolumeLookup(informers);
+        limits = new InformerCsiVolumeLimits(informers);
+        devices = new InformerDeviceLookup(informers);
         informers.start();
         assertThat(informers.awaitSync(Duration.ofMinutes(1))).isTrue();
     }

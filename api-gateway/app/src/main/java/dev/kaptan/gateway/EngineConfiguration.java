@@ -3,19 +3,19 @@ package dev.kaptan.gateway;
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.ApiServerConfig;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.aggregation.AggregationConfig;
 import dev.kaptan.api.engine.authorization.AuthorizerOrder;
-import dev.kaptan.api.engine.metrics.UsageReader;
-import dev.kaptan.api.engine.store.KeyValueStore;
-import dev.kaptan.api.engine.store.StoredValues;
-import dev.kaptan.api.engine.webhook.WebhookClient;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
+import dev.kaptan.api.engine.extension.webhook.WebhookClient;
+import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.gateway.engine.AdvertiseAddress;
-import dev.kaptan.gateway.engine.EngineStart;
+import dev.kaptan.gateway.engine.EngineStarter;
 import dev.kaptan.gateway.etcd.EtcdStore;
-import dev.kaptan.gateway.node.ComponentHealth;
-import dev.kaptan.gateway.node.ExtensionClient;
-import dev.kaptan.gateway.node.ExtensionTls;
-import dev.kaptan.gateway.security.SignIn;
+import dev.kaptan.gateway.node.ComponentHealthChecker;
+import dev.kaptan.gateway.node.ExtensionServerClient;
+import dev.kaptan.gateway.node.ExtensionTlsContexts;
+import dev.kaptan.gateway.security.AuthenticatorConfig;
 import dev.kaptan.gateway.tls.PemFiles;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -58,22 +58,22 @@ class EngineConfiguration {
     }
 
     @Bean
-    EngineStart engine(
+    EngineStarter engine(
             EngineFactory factory,
             GatewayProperties properties,
             KeyValueStore store,
-            StoredValues storedValues,
-            SignIn tokens,
+            ValueTransformer storedValues,
+            AuthenticatorConfig tokens,
             AuthorizerOrder authorizers,
             WebhookClient webhooks,
-            UsageReader usage,
-            ExtensionTls extensionTls) {
+            KubeletStatsReader usage,
+            ExtensionTlsContexts extensionTls) {
         var keys = keys(properties.serviceAccount());
         var extensions =
                 new AggregationConfig(
-                        new ExtensionClient(extensionTls),
+                        new ExtensionServerClient(extensionTls),
                         FrontProxyIdentity.published(properties));
-        return new EngineStart(port ->
+        return new EngineStarter(port ->
                 factory.start(
                         config(
                                 properties,
@@ -89,14 +89,14 @@ class EngineConfiguration {
     }
 
     @Bean
-    ExtensionTls extensionTls(GatewayProperties properties) {
-        return new ExtensionTls(FrontProxyIdentity.of(properties));
+    ExtensionTlsContexts extensionTls(GatewayProperties properties) {
+        return new ExtensionTlsContexts(FrontProxyIdentity.of(properties));
     }
 
     /** Only the listening server knows its port. */
     @Bean
     ApplicationListener<WebServerInitializedEvent> engineBeginsWhenServerListens(
-            EngineStart engine) {
+            EngineStarter engine) {
         return event -> engine.begin(event.getWebServer().getPort());
     }
 
@@ -110,12 +110,12 @@ class EngineConfiguration {
     private static ApiServerConfig config(
             GatewayProperties properties,
             KeyValueStore store,
-            StoredValues storedValues,
+            ValueTransformer storedValues,
             ApiServerConfig.ServiceAccountKeys keys,
-            SignIn tokens,
+            AuthenticatorConfig tokens,
             AuthorizerOrder authorizers,
             WebhookClient webhooks,
-            UsageReader usage,
+            KubeletStatsReader usage,
             AggregationConfig extensions,
             int port) {
         var bridge = properties.bridgeAddress();
@@ -142,7 +142,7 @@ class EngineConfiguration {
                         properties.podSecurity().config()),
                 webhooks,
                 usage,
-                new ComponentHealth(properties.components()),
+                new ComponentHealthChecker(properties.components()),
                 extensions);
     }
 }

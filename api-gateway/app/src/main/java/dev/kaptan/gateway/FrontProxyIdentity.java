@@ -1,7 +1,7 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.gateway.tls.PemFiles;
-import dev.kaptan.gateway.tls.SingleIdentity;
+import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.certificate.CertificateSubject;
 
 import org.jspecify.annotations.Nullable;
@@ -17,9 +17,9 @@ final class FrontProxyIdentity {
 
     private FrontProxyIdentity() {}
 
-    static @Nullable SingleIdentity of(GatewayProperties properties) {
+    static @Nullable SingleCertificateKeyManager of(GatewayProperties properties) {
         var files = properties.frontProxy();
-        return files == null ? null : SingleIdentity.load(files.certificate(), files.key());
+        return files == null ? null : SingleCertificateKeyManager.load(files.certificate(), files.key());
     }
 
     /** What extension servers read in {@code kube-system/extension-apiserver-authentication}. */

@@ -1,7 +1,7 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.service.AddressCache;
-import dev.kaptan.service.HeapKeeper;
+import dev.kaptan.service.HeapShrinker;
+import dev.kaptan.service.JvmDnsCache;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -20,7 +20,7 @@ import java.util.Map;
 @EnableConfigurationProperties(GatewayProperties.class)
 @Import({
     MetricsConfiguration.class,
-    FilesConfiguration.class,
+    ConfigFilesConfiguration.class,
     EngineConfiguration.class,
     SecurityConfiguration.class,
     WebConfiguration.class,
@@ -42,13 +42,13 @@ public class GatewayApplication {
     }
 
     public static void main(String[] args) {
-        AddressCache.shorten();
+        JvmDnsCache.shorten();
         try {
             var context = start(args);
             Runtime.getRuntime().addShutdownHook(new Thread(context::close, "shutdown"));
-            HeapKeeper.start();
+            HeapShrinker.start();
         } catch (RuntimeException e) {
-            System.err.println("the API gateway cannot start: " + StartFailures.describe(e));
+            System.err.println("the API gateway cannot start: " + StartupFailureDescriber.describe(e));
             System.exit(1);
         }
     }

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.podsecurity.LevelVersion;
-import dev.kaptan.api.engine.podsecurity.NamespacePolicy;
-import dev.kaptan.api.engine.podsecurity.PodSecurityConfig;
+import dev.kaptan.api.engine.admission.podsecurity.LevelVersion;
+import dev.kaptan.api.engine.admission.podsecurity.NamespacePolicy;
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
 import dev.kaptan.gateway.audit.AuditSettings;
 import dev.kaptan.gateway.etcd.EtcdEndpoints;
 import dev.kaptan.gateway.oidc.OidcSettings;
@@ -78,9 +78,9 @@ public record GatewayProperties(
         @DefaultValue PodSecurity podSecurity) {
 
     public GatewayProperties {
-        Required.value("tls.certificate", tls, "the path of the server's certificate (PEM)");
-        Required.value("store.endpoints", store, "https://host:port of the state service");
-        Required.value(
+        PropertyChecks.value("tls.certificate", tls, "the path of the server's certificate (PEM)");
+        PropertyChecks.value("store.endpoints", store, "https://host:port of the state service");
+        PropertyChecks.value(
                 "service-account.signing-key",
                 serviceAccount,
                 "the path of the key that signs service account tokens (PEM)");
@@ -135,9 +135,9 @@ public record GatewayProperties(
     /** PEM files: the server's certificate chain with its key, and the clients' authority. */
     public record Tls(Path certificate, Path key, Path clientCa) {
         public Tls {
-            Required.file("tls.certificate", certificate);
-            Required.file("tls.key", key);
-            Required.file("tls.client-ca", clientCa);
+            PropertyChecks.file("tls.certificate", certificate);
+            PropertyChecks.file("tls.key", key);
+            PropertyChecks.file("tls.client-ca", clientCa);
         }
     }
 
@@ -153,15 +153,15 @@ public record GatewayProperties(
             @Nullable Path key,
             @Nullable Path ca) {
         public Store {
-            Required.value("store.endpoints", endpoints, "https://host:port of the state service");
+            PropertyChecks.value("store.endpoints", endpoints, "https://host:port of the state service");
             endpoints = List.copyOf(endpoints);
             boolean identified = certificate != null || key != null;
             if (identified) {
-                Required.file("store.certificate", certificate);
-                Required.file("store.key", key);
+                PropertyChecks.file("store.certificate", certificate);
+                PropertyChecks.file("store.key", key);
             }
             if (identified || ca != null) {
-                Required.file("store.ca", ca);
+                PropertyChecks.file("store.ca", ca);
             }
         }
 
@@ -187,8 +187,8 @@ public record GatewayProperties(
             @Nullable Path verificationKey,
             @DefaultValue("https://kubernetes.default.svc.cluster.local") String issuer) {
         public ServiceAccount {
-            Required.file("service-account.signing-key", signingKey);
-            Required.file(
+            PropertyChecks.file("service-account.signing-key", signingKey);
+            PropertyChecks.file(
                     "service-account.verification-key", publicKey(signingKey, verificationKey));
         }
 
@@ -219,18 +219,18 @@ public record GatewayProperties(
             @DefaultValue("10") int logMaxbackup,
             @Nullable AuditWebhook webhook) {
         public Audit {
-            Required.file("audit.policy-file", policyFile);
+            PropertyChecks.file("audit.policy-file", policyFile);
             if (webhook == null) {
-                Required.value("audit.log-path", logPath, "the file to write events to");
+                PropertyChecks.value("audit.log-path", logPath, "the file to write events to");
             }
-            Required.positive("audit.log-maxsize", logMaxsize);
+            PropertyChecks.positive("audit.log-maxsize", logMaxsize);
         }
 
         AuditSettings settings() {
             var log =
                     logPath == null
                             ? null
-                            : new AuditSettings.Log(
+                            : new AuditSettings.LogSettings(
                                     logPath, logMaxsize * 1024L * 1024, logMaxbackup);
             return new AuditSettings(policyFile, log, webhook == null ? null : webhook.settings());
         }
@@ -256,19 +256,19 @@ public record GatewayProperties(
             @DefaultValue("10") double batchThrottleQps,
             @DefaultValue("15") int batchThrottleBurst) {
         public AuditWebhook {
-            Required.file("audit.webhook.config-file", configFile);
-            Required.positive("audit.webhook.initial-backoff", initialBackoff.toMillis());
-            Required.positive("audit.webhook.batch-buffer-size", batchBufferSize);
-            Required.positive("audit.webhook.batch-max-size", batchMaxSize);
-            Required.positive("audit.webhook.batch-max-wait", batchMaxWait.toMillis());
+            PropertyChecks.file("audit.webhook.config-file", configFile);
+            PropertyChecks.positive("audit.webhook.initial-backoff", initialBackoff.toMillis());
+            PropertyChecks.positive("audit.webhook.batch-buffer-size", batchBufferSize);
+            PropertyChecks.positive("audit.webhook.batch-max-size", batchMaxSize);
+            PropertyChecks.positive("audit.webhook.batch-max-wait", batchMaxWait.toMillis());
             if (batchThrottleEnable) {
-                Required.positive("audit.webhook.batch-throttle-qps", batchThrottleQps);
-                Required.positive("audit.webhook.batch-throttle-burst", batchThrottleBurst);
+                PropertyChecks.positive("audit.webhook.batch-throttle-qps", batchThrottleQps);
+                PropertyChecks.positive("audit.webhook.batch-throttle-burst", batchThrottleBurst);
             }
         }
 
-        AuditSettings.Webhook settings() {
-            return new AuditSettings.Webhook(
+        AuditSettings.WebhookSettings settings() {
+            return new AuditSettings.WebhookSettings(
                     configFile,
                     initialBackoff,
                     batchBufferSize,
@@ -296,10 +296,10 @@ public record GatewayProperties(
             @DefaultValue List<String> requiredClaim,
             @Nullable Path caFile) {
         public Oidc {
-            Required.value("oidc.issuer-url", issuerUrl, "the provider's https URL");
-            Required.value("oidc.client-id", clientId, "the audience of its tokens");
+            PropertyChecks.value("oidc.issuer-url", issuerUrl, "the provider's https URL");
+            PropertyChecks.value("oidc.client-id", clientId, "the audience of its tokens");
             if (caFile != null) {
-                Required.file("oidc.ca-file", caFile);
+                PropertyChecks.file("oidc.ca-file", caFile);
             }
         }
 
@@ -342,7 +342,7 @@ public record GatewayProperties(
             @DefaultValue("2m") Duration cacheTtl,
             @DefaultValue("v1") String version) {
         public AuthenticationTokenWebhook {
-            Required.file("authentication-token-webhook.config-file", configFile);
+            PropertyChecks.file("authentication-token-webhook.config-file", configFile);
             if (!version.equals("v1") && !version.equals("v1beta1")) {
                 throw new IllegalArgumentException(
                         "kaptan.gateway.authentication-token-webhook.version must be v1 or v1beta1,"
@@ -355,9 +355,9 @@ public record GatewayProperties(
     /** What the node agents ask of us, and what we ask of them. Absent: no streams to nodes. */
     public record Kubelet(Path certificate, Path key, Path ca) {
         public Kubelet {
-            Required.file("kubelet.certificate", certificate);
-            Required.file("kubelet.key", key);
-            Required.file("kubelet.ca", ca);
+            PropertyChecks.file("kubelet.certificate", certificate);
+            PropertyChecks.file("kubelet.key", key);
+            PropertyChecks.file("kubelet.ca", ca);
         }
     }
 
@@ -369,9 +369,9 @@ public record GatewayProperties(
      */
     public record FrontProxy(Path certificate, Path key, Path ca) {
         public FrontProxy {
-            Required.file("front-proxy.certificate", certificate);
-            Required.file("front-proxy.key", key);
-            Required.file("front-proxy.ca", ca);
+            PropertyChecks.file("front-proxy.certificate", certificate);
+            PropertyChecks.file("front-proxy.key", key);
+            PropertyChecks.file("front-proxy.ca", ca);
         }
     }
 
@@ -389,7 +389,7 @@ public record GatewayProperties(
                 throw new IllegalArgumentException(
                         "kaptan.gateway.shutdown.delay-duration must not be negative");
             }
-            Required.positive("shutdown.timeout", timeout.toMillis());
+            PropertyChecks.positive("shutdown.timeout", timeout.toMillis());
         }
     }
 
@@ -406,9 +406,9 @@ public record GatewayProperties(
             @DefaultValue("60s") @Name("request-timeout") Duration requests,
             @DefaultValue("0.85") double fullHeap) {
         public Limits {
-            Required.positive("limits.max-requests-inflight", reading);
-            Required.positive("limits.max-mutating-requests-inflight", mutating);
-            Required.positive("limits.request-timeout", requests.toMillis());
+            PropertyChecks.positive("limits.max-requests-inflight", reading);
+            PropertyChecks.positive("limits.max-mutating-requests-inflight", mutating);
+            PropertyChecks.positive("limits.request-timeout", requests.toMillis());
         }
     }
 }

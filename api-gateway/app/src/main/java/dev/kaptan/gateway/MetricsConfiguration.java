@@ -1,7 +1,7 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.discovery.Version;
-import dev.kaptan.service.meter.ProcessMeters;
+import dev.kaptan.api.engine.endpoints.discovery.ServerVersion;
+import dev.kaptan.service.metrics.ProcessMetrics;
 
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -35,7 +35,7 @@ class MetricsConfiguration {
                 .help("The version of Kubernetes' API that is served")
                 .dataPoint(
                         InfoSnapshot.InfoDataPointSnapshot.builder()
-                                .labels(Labels.of("git_version", Version.GIT_VERSION))
+                                .labels(Labels.of("git_version", ServerVersion.GIT_VERSION))
                                 .build())
                 .build();
     }
@@ -67,8 +67,8 @@ class MetricsConfiguration {
     }
 
     @Bean
-    ProcessMeters processMeters(PrometheusMeterRegistry meters) {
-        var metrics = new ProcessMeters();
+    ProcessMetrics processMeters(PrometheusMeterRegistry meters) {
+        var metrics = new ProcessMetrics();
         metrics.bindTo(meters);
         return metrics;
     }

@@ -1,17 +1,17 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.gateway.audit.AuditFilter;
-import dev.kaptan.gateway.engine.EngineStart;
-import dev.kaptan.gateway.fairness.Gate;
-import dev.kaptan.gateway.flow.FairnessFilter;
-import dev.kaptan.gateway.flow.FairnessMetrics;
-import dev.kaptan.gateway.flow.FullHeapFilter;
-import dev.kaptan.gateway.flow.HeapRoom;
-import dev.kaptan.gateway.reload.FollowedFiles;
-import dev.kaptan.gateway.security.CertificateExpiry;
-import dev.kaptan.gateway.security.RequestUser;
-import dev.kaptan.gateway.security.SecurityChain;
-import dev.kaptan.gateway.security.SignIn;
+import dev.kaptan.gateway.engine.EngineStarter;
+import dev.kaptan.gateway.flowcontrol.FlowControlMetrics;
+import dev.kaptan.gateway.flowcontrol.FullHeapFilter;
+import dev.kaptan.gateway.flowcontrol.HeapUsageMonitor;
+import dev.kaptan.gateway.flowcontrol.PriorityAndFairnessFilter;
+import dev.kaptan.gateway.flowcontrol.queueset.FlowControlGate;
+import dev.kaptan.gateway.reload.ConfigFileWatcher;
+import dev.kaptan.gateway.security.AuthenticatorConfig;
+import dev.kaptan.gateway.security.CertificateExpiryMetricsFilter;
+import dev.kaptan.gateway.security.SecurityChainFactory;
+import dev.kaptan.gateway.security.UserAuthenticationToken;
 
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -37,32 +37,32 @@ class SecurityConfiguration {
     @Bean
     FilterRegistrationBean<FilterChainProxy> securityFilter(
             GatewayProperties properties,
-            EngineStart engine,
+            EngineStarter engine,
             ServerTls tls,
-            SignIn tokens,
-            Audit audit,
-            ObjectProvider<TracingConfiguration.Tracing> tracing,
+            AuthenticatorConfig tokens,
+            AuditFilterHolder audit,
+            ObjectProvider<TracingConfiguration.TracingFilterHolder> tracing,
             MeterRegistry meters) {
         var limits = properties.limits();
         var gate =
-                new Gate(
+                new FlowControlGate(
                         limits.reading() + limits.mutating(),
                         System::nanoTime,
                         new SecureRandom().nextLong());
         var flowControl =
-                new FairnessFilter(
+                new PriorityAndFairnessFilter(
                         gate,
                         () -> engine.get().flowRules(),
-                        RequestUser::current,
+                        UserAuthenticationToken::current,
                         limits.requests().dividedBy(PATIENCE_PART),
-                        new FairnessMetrics(meters));
+                        new FlowControlMetrics(meters));
         var inside = new ArrayList<Filter>();
         tracing.ifAvailable(each -> inside.add(each.filter()));
-        inside.add(new CertificateExpiry(Clock.systemUTC(), meters));
+        inside.add(new CertificateExpiryMetricsFilter(Clock.systemUTC(), meters));
         inside.add(flowControl);
-        inside.add(new FullHeapFilter(new HeapRoom(limits.fullHeap())::nearlyFull));
+        inside.add(new FullHeapFilter(new HeapUsageMonitor(limits.fullHeap())::nearlyFull));
         var chain =
-                SecurityChain.of(
+                SecurityChainFactory.of(
                         engine,
                         tls.clientAuthorities(),
                         tokens,
@@ -75,7 +75,7 @@ class SecurityConfiguration {
     }
 
     /** Ends after the server, so that the last requests are written down; null for no audit. */
-    record Audit(@Nullable AuditFilter filter) implements AutoCloseable {
+    record AuditFilterHolder(@Nullable AuditFilter filter) implements AutoCloseable {
         @Override
         public void close() {
             if (filter != null) {
@@ -85,15 +85,15 @@ class SecurityConfiguration {
     }
 
     @Bean
-    Audit audit(GatewayProperties properties, FollowedFiles files, MeterRegistry meters) {
+    AuditFilterHolder audit(GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
         var audit = properties.audit();
-        return new Audit(
+        return new AuditFilterHolder(
                 audit == null
                         ? null
                         : AuditFilter.of(
                                 audit.settings(),
                                 files,
-                                RequestUser::current,
+                                UserAuthenticationToken::current,
                                 Clock.systemUTC(),
                                 meters));
     }

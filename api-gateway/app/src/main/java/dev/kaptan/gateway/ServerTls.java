@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.gateway.reload.FollowedFiles;
+import dev.kaptan.gateway.reload.ConfigFileWatcher;
 import dev.kaptan.gateway.reload.ReloadListener;
 import dev.kaptan.gateway.tls.PemFiles;
-import dev.kaptan.gateway.tls.SingleIdentity;
+import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
 
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -15,18 +15,18 @@ import java.util.function.Supplier;
  * @param clientAuthorities who signs certificates of clients
  */
 record ServerTls(
-        Supplier<SingleIdentity> identity, Supplier<List<X509Certificate>> clientAuthorities) {
+        Supplier<SingleCertificateKeyManager> identity, Supplier<List<X509Certificate>> clientAuthorities) {
 
     /**
      * @param authorities hears of other authorities of clients
      * @throws IllegalArgumentException where a file cannot be used
      */
     static ServerTls of(
-            GatewayProperties.Tls tls, FollowedFiles files, ReloadListener authorities) {
+            GatewayProperties.Tls tls, ConfigFileWatcher files, ReloadListener authorities) {
         return new ServerTls(
                 files.follow(
                         List.of(tls.certificate(), tls.key()),
-                        _ -> SingleIdentity.loadPair(tls.certificate(), tls.key()),
+                        _ -> SingleCertificateKeyManager.loadPair(tls.certificate(), tls.key()),
                         ReloadListener.NONE),
                 files.follow(
                         List.of(tls.clientCa()),

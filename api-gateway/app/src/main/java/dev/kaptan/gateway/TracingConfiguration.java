@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.store.StoredValues;
-import dev.kaptan.gateway.security.RequestUser;
-import dev.kaptan.gateway.trace.SeenPods;
-import dev.kaptan.gateway.trace.TraceExport;
+import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.gateway.security.UserAuthenticationToken;
+import dev.kaptan.gateway.trace.PodCapturingStoredValues;
+import dev.kaptan.gateway.trace.RequestTraceExporter;
 
 import jakarta.servlet.Filter;
 
@@ -26,16 +26,16 @@ class TracingConfiguration {
     static final String ENDPOINT = "management.opentelemetry.tracing.export.otlp.endpoint";
 
     /** A filter that were a bean would stand before the security chain, too. */
-    record Tracing(Filter filter) {}
+    record TracingFilterHolder(Filter filter) {}
 
     @Bean
-    TraceExport traceExport(@Value("${" + ENDPOINT + "}") String endpoint) {
-        return new TraceExport(endpoint);
+    RequestTraceExporter traceExport(@Value("${" + ENDPOINT + "}") String endpoint) {
+        return new RequestTraceExporter(endpoint);
     }
 
     @Bean
-    Tracing tracing(TraceExport export) {
-        return new Tracing(export.filter(RequestUser::current, Clock.systemUTC()));
+    TracingFilterHolder tracing(RequestTraceExporter export) {
+        return new TracingFilterHolder(export.filter(UserAuthenticationToken::current, Clock.systemUTC()));
     }
 
     @Bean
@@ -43,7 +43,7 @@ class TracingConfiguration {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
-                return bean instanceof StoredValues values ? new SeenPods(values) : bean;
+                return bean instanceof ValueTransformer values ? new PodCapturingStoredValues(values) : bean;
             }
         };
     }

@@ -1,26 +1,26 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.gateway.engine.EngineStart;
-import dev.kaptan.gateway.flow.RequestMetrics;
+import dev.kaptan.gateway.engine.EngineStarter;
+import dev.kaptan.gateway.fairshare.FairShareLimiter;
+import dev.kaptan.gateway.flowcontrol.RequestMetrics;
 import dev.kaptan.gateway.http.ApiHandler;
-import dev.kaptan.gateway.http.Deadlines;
-import dev.kaptan.gateway.http.EntryFilter;
 import dev.kaptan.gateway.http.MetricsHandler;
-import dev.kaptan.gateway.node.ExtensionConnector;
-import dev.kaptan.gateway.node.ExtensionTls;
+import dev.kaptan.gateway.http.RequestDeadlines;
+import dev.kaptan.gateway.http.RequestLifecycleFilter;
+import dev.kaptan.gateway.node.ExtensionServerProxy;
+import dev.kaptan.gateway.node.ExtensionTlsContexts;
+import dev.kaptan.gateway.node.KubeletSummaryClient;
 import dev.kaptan.gateway.node.NodeStreamConnector;
-import dev.kaptan.gateway.node.NodeSummaries;
 import dev.kaptan.gateway.node.ProxyConnector;
-import dev.kaptan.gateway.security.RequestUser;
+import dev.kaptan.gateway.security.UserAuthenticationToken;
 import dev.kaptan.gateway.server.GracefulShutdown;
-import dev.kaptan.gateway.server.HttpsServer;
-import dev.kaptan.gateway.server.RunningRequests;
-import dev.kaptan.gateway.share.FairShare;
-import dev.kaptan.gateway.swagger.SwaggerUi;
+import dev.kaptan.gateway.server.InFlightRequests;
+import dev.kaptan.gateway.server.JettyServerSetup;
+import dev.kaptan.gateway.swagger.SwaggerUiFilter;
 import dev.kaptan.gateway.tls.TlsContexts;
-import dev.kaptan.gateway.ui.ClusterPage;
-import dev.kaptan.gateway.ui.CodesHandler;
-import dev.kaptan.gateway.ui.PageSessions;
+import dev.kaptan.gateway.ui.LoginCodeHandler;
+import dev.kaptan.gateway.ui.WebUiFilter;
+import dev.kaptan.gateway.ui.WebUiSessions;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
@@ -58,7 +58,7 @@ class WebConfiguration {
     @Bean
     JettyServletWebServerFactory webServer(
             GatewayProperties properties, ServerTls tls, GracefulShutdown shutdown) {
-        return HttpsServer.factory(
+        return JettyServerSetup.factory(
                 TlsContexts.server(tls.identity(), tls.clientAuthorities()),
                 properties.listen(),
                 properties.bridgeAddress(),
@@ -67,14 +67,14 @@ class WebConfiguration {
 
     @Bean
     GracefulShutdown gracefulShutdown(
-            EngineStart engine, RunningRequests running, GatewayProperties properties) {
+            EngineStarter engine, InFlightRequests running, GatewayProperties properties) {
         var times = properties.shutdown();
         return new GracefulShutdown(engine, running, times.delayDuration(), times.timeout());
     }
 
     @Bean
-    RunningRequests runningRequests() {
-        return new RunningRequests();
+    InFlightRequests runningRequests() {
+        return new InFlightRequests();
     }
 
     @Bean
@@ -100,34 +100,34 @@ class WebConfiguration {
 
     @Bean
     SimpleUrlHandlerMapping handlers(
-            ApiHandler api, PrometheusScrapeEndpoint metrics, PageSessions sessions) {
+            ApiHandler api, PrometheusScrapeEndpoint metrics, WebUiSessions sessions) {
         return new SimpleUrlHandlerMapping(
                 Map.of(
                         "/metrics",
                         new MetricsHandler(metrics),
-                        CodesHandler.PATH,
-                        new CodesHandler(sessions, RequestUser::current),
+                        LoginCodeHandler.PATH,
+                        new LoginCodeHandler(sessions, UserAuthenticationToken::current),
                         "/**",
                         api));
     }
 
     @Bean
     ApiHandler apiHandler(
-            EngineStart engine,
+            EngineStarter engine,
             RequestMetrics metrics,
             NodeStreamConnector nodeStreams,
             ProxyConnector proxies,
-            ExtensionConnector extensions) {
+            ExtensionServerProxy extensions) {
         long heap = Runtime.getRuntime().maxMemory();
         return new ApiHandler(
                 engine,
-                request -> RequestUser.current(),
+                request -> UserAuthenticationToken.current(),
                 nodeStreams,
                 proxies,
                 extensions,
                 metrics,
-                new FairShare(heap / BODIES_PART_OF_HEAP),
-                new FairShare(heap / ANSWERS_PART_OF_HEAP));
+                new FairShareLimiter(heap / BODIES_PART_OF_HEAP),
+                new FairShareLimiter(heap / ANSWERS_PART_OF_HEAP));
     }
 
     @Bean
@@ -141,13 +141,13 @@ class WebConfiguration {
     }
 
     @Bean
-    NodeSummaries nodeSummaries(NodeCredentials nodes) {
-        return new NodeSummaries(nodes.tls());
+    KubeletSummaryClient nodeSummaries(NodeCredentials nodes) {
+        return new KubeletSummaryClient(nodes.tls());
     }
 
     @Bean
-    ExtensionConnector extensions(ExtensionTls tls, RequestMetrics metrics) {
-        return new ExtensionConnector(tls, metrics);
+    ExtensionServerProxy extensions(ExtensionTlsContexts tls, RequestMetrics metrics) {
+        return new ExtensionServerProxy(tls, metrics);
     }
 
     /** TLS towards node agents; null where this server has no credentials for them. */
@@ -168,41 +168,41 @@ class WebConfiguration {
     }
 
     @Bean
-    Deadlines deadlines(GatewayProperties properties) {
-        return new Deadlines(properties.limits().requests());
+    RequestDeadlines deadlines(GatewayProperties properties) {
+        return new RequestDeadlines(properties.limits().requests());
     }
 
     @Bean
-    FilterRegistrationBean<EntryFilter> entryFilter(
-            Deadlines deadlines, RunningRequests running, RequestMetrics metrics) {
+    FilterRegistrationBean<RequestLifecycleFilter> entryFilter(
+            RequestDeadlines deadlines, InFlightRequests running, RequestMetrics metrics) {
         var registration =
                 new FilterRegistrationBean<>(
-                        new EntryFilter(deadlines, running, metrics, auditIds()));
+                        new RequestLifecycleFilter(deadlines, running, metrics, auditIds()));
         registration.setOrder(ENTRY_ORDER);
         return registration;
     }
 
     /** Before the security chain: whoever has no token yet must be able to open the page. */
     @Bean
-    FilterRegistrationBean<SwaggerUi> swaggerUi() {
-        var registration = new FilterRegistrationBean<>(new SwaggerUi());
-        registration.addUrlPatterns(SwaggerUi.PATH + "/*");
+    FilterRegistrationBean<SwaggerUiFilter> swaggerUi() {
+        var registration = new FilterRegistrationBean<>(new SwaggerUiFilter());
+        registration.addUrlPatterns(SwaggerUiFilter.PATH + "/*");
         registration.setOrder(ENTRY_ORDER + 1);
         return registration;
     }
 
     /** Before the security chain, too. */
     @Bean
-    FilterRegistrationBean<ClusterPage> clusterPage(PageSessions sessions) {
-        var registration = new FilterRegistrationBean<>(new ClusterPage(sessions));
-        registration.addUrlPatterns(ClusterPage.PATH + "/*");
+    FilterRegistrationBean<WebUiFilter> clusterPage(WebUiSessions sessions) {
+        var registration = new FilterRegistrationBean<>(new WebUiFilter(sessions));
+        registration.addUrlPatterns(WebUiFilter.PATH + "/*");
         registration.setOrder(ENTRY_ORDER + 1);
         return registration;
     }
 
     @Bean
-    PageSessions pageSessions() {
-        return new PageSessions(Clock.systemUTC(), new SecureRandom());
+    WebUiSessions pageSessions() {
+        return new WebUiSessions(Clock.systemUTC(), new SecureRandom());
     }
 
     /** Audit ids need to be unlike each other, not secret. */

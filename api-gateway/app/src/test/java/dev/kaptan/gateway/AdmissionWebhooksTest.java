@@ -1,5 +1,7 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -7,8 +9,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsServer;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,7 +42,7 @@ class AdmissionWebhooksTest {
     @TempDir static Path folder;
     private static final CountDownLatch over = new CountDownLatch(1);
     private static final CountDownLatch silent = new CountDownLatch(5);
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
     private static HttpsServer webhooks;
     private static String authorities;
 
@@ -54,7 +54,7 @@ class AdmissionWebhooksTest {
         webhooks.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         webhooks.createContext("/", AdmissionWebhooksTest::answer);
         webhooks.start();
-        gateway = RunningGateway.start(folder, ApiServer::start);
+        gateway = TestGateway.start(folder, ApiServer::start);
         post(
                 "/api/v1/namespaces/default/services",
                 "{\"metadata\": {\"name\": \"hooks\"}, \"spec\": {\"ports\": [{\"port\": 443}]}}");

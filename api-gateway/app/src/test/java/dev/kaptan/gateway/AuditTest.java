@@ -1,5 +1,7 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -7,8 +9,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsServer;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,7 +31,7 @@ class AuditTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
     @TempDir static Path folder;
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
     private static Path log;
     private static HttpsServer receiver;
     private static final Queue<ObjectNode> RECEIVED = new ConcurrentLinkedQueue<>();
@@ -72,7 +72,7 @@ class AuditTest {
                                 .formatted(
                                         receiver.getAddress().getPort(), company.authorityFile()));
         gateway =
-                RunningGateway.start(
+                TestGateway.start(
                         folder,
                         ApiServer::start,
                         "--kaptan.gateway.audit.policy-file=" + policy,

@@ -1,10 +1,10 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.request.ApiRequest;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,11 +24,11 @@ class AuthenticationTest {
 
     @TempDir static Path folder;
     private static final ScriptedEngine engine = new ScriptedEngine();
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
 
     @BeforeAll
     static void start() throws IOException {
-        gateway = RunningGateway.start(folder, config -> engine);
+        gateway = TestGateway.start(folder, config -> engine);
         engine.on(WHO, AuthenticationTest::who);
         engine.on(PODS, AuthenticationTest::who);
         for (var user : new String[] {"alice", "bob", "system:anonymous", "carol"}) {
@@ -109,7 +109,7 @@ class AuthenticationTest {
     /** Over HTTP/2 no value may end in a space, so that Jetty refuses what curl sends then. */
     @Test
     void saysThatATokenIsEmpty() throws Exception {
-        var client = new RawHttp2(gateway, "CN=alice");
+        var client = new RawHttp2Client(gateway, "CN=alice");
         assertThat(client.get("Bearer "))
                 .contains("\"reason\":\"Unauthorized\"", "\"code\":401", "no token");
         assertThat(client.get("Bearer a\tb ")).contains("\"code\":400");

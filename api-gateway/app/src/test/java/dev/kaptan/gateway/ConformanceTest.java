@@ -1,7 +1,7 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.conformance.Suite;
+import dev.kaptan.conformance.ConformanceSuite;
 
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,18 +19,18 @@ import java.nio.file.Path;
 import java.util.Base64;
 
 /**
- * A few tests of Kubernetes' conformance list; {@code conformance/run} runs all that are written.
+ * A few tests of Kubernetes' conformance list; {@code testing/e2e/run} runs all that are written.
  */
 class ConformanceTest {
 
     @TempDir static Path folder;
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
     private static KubernetesClient client;
-    private static Suite suite;
+    private static ConformanceSuite suite;
 
     @BeforeAll
     static void start() throws IOException {
-        gateway = RunningGateway.start(folder, ApiServer::start);
+        gateway = TestGateway.start(folder, ApiServer::start);
         var authority = Files.readAllBytes(gateway.pki.authorityFile());
         var config =
                 new ConfigBuilder()
@@ -40,7 +40,7 @@ class ConformanceTest {
                         .withOauthToken("root-token")
                         .build();
         client = new KubernetesClientBuilder().withConfig(config).build();
-        suite = new Suite(client, "conformance", false);
+        suite = new ConformanceSuite(client, "conformance", false);
     }
 
     @AfterAll

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.ApiServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.kaptan.api.engine.ApiServer;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -43,11 +43,11 @@ class CustomResourceClientsTest {
             """;
 
     @TempDir private Path folder;
-    private RunningGateway gateway;
+    private TestGateway gateway;
 
     @BeforeEach
     void start() throws IOException {
-        gateway = RunningGateway.start(folder, ApiServer::start);
+        gateway = TestGateway.start(folder, ApiServer::start);
         Files.writeString(
                 folder.resolve("kubeconfig"),
                 """
@@ -196,7 +196,7 @@ class CustomResourceClientsTest {
                             30,
                             TimeUnit.SECONDS);
             var tabs = client.genericKubernetesResources(context).inNamespace("default");
-            try (var informer = tabs.inform(new Recorder(seen))) {
+            try (var informer = tabs.inform(new EventRecorder(seen))) {
                 client.load(
                                 new java.io.ByteArrayInputStream(
                                         TAB.formatted(3)
@@ -215,7 +215,7 @@ class CustomResourceClientsTest {
         }
     }
 
-    private record Recorder(LinkedBlockingQueue<String> seen)
+    private record EventRecorder(LinkedBlockingQueue<String> seen)
             implements ResourceEventHandler<GenericKubernetesResource> {
 
         private void add(String what, GenericKubernetesResource tab) {

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.model.json.Json;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,12 +25,12 @@ class EngineOverHttpTest {
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     @TempDir static Path folder;
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
     private static HttpClient admin;
 
     @BeforeAll
     static void start() throws IOException {
-        gateway = RunningGateway.start(folder, ApiServer::start);
+        gateway = TestGateway.start(folder, ApiServer::start);
         admin = gateway.admin();
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -10,8 +12,6 @@ import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,13 +46,13 @@ class ExtensionServerTest {
     private static final String API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices";
     private static final String EXTENSION = "/apis/ext.io/v1";
 
-    private record Seen(String method, String uri, Map<String, List<String>> headers, String who) {}
+    private record ReceivedRequest(String method, String uri, Map<String, List<String>> headers, String who) {}
 
     @TempDir static Path folder;
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
     private static HttpsServer extension;
     private static TestPki extensionPki;
-    private static final BlockingQueue<Seen> seen = new LinkedBlockingQueue<>();
+    private static final BlockingQueue<ReceivedRequest> seen = new LinkedBlockingQueue<>();
     private static final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
     @BeforeAll
@@ -62,7 +62,7 @@ class ExtensionServerTest {
         extensionPki = TestPki.in(Files.createDirectory(folder.resolve("extension")), "ext-ca");
         listen(proxy);
         gateway =
-                RunningGateway.start(
+                TestGateway.start(
                         folder,
                         ApiServer::start,
                         "--kaptan.gateway.front-proxy.certificate=" + identity.certificate(),
@@ -110,7 +110,7 @@ class ExtensionServerTest {
         var session = ((HttpsExchange) exchange).getSSLSession();
         var path = exchange.getRequestURI().getPath();
         seen.add(
-                new Seen(
+                new ReceivedRequest(
                         exchange.getRequestMethod(),
                         exchange.getRequestURI().toString(),
                         Map.copyOf(exchange.getRequestHeaders()),
@@ -191,7 +191,7 @@ class ExtensionServerTest {
     }
 
     /** The first request to a path; the gateway itself asks for others at any time. */
-    private static Seen request(String path) throws InterruptedException {
+    private static ReceivedRequest request(String path) throws InterruptedException {
         while (true) {
             var next = seen.poll(30, TimeUnit.SECONDS);
             assertThat(next).as(path).isNotNull();

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.request.ApiResponse.Extension;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -37,9 +37,9 @@ class ExtensionUpgradeTest {
         try (var server =
                         tls.getServerSocketFactory()
                                 .createServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                var gateway = RunningGateway.start(folder, config -> engine)) {
+                var gateway = TestGateway.start(folder, config -> engine)) {
             var target =
-                    new Extension(
+                    new ExtensionServer(
                             "127.0.0.1",
                             server.getLocalPort(),
                             "ext.default.svc",
@@ -54,7 +54,7 @@ class ExtensionUpgradeTest {
                             .subprotocols("v5.channel.k8s.io")
                             .buildAsync(
                                     URI.create("wss://127.0.0.1:" + gateway.port() + PATH),
-                                    new Listener())
+                                    new TextListener())
                             .join();
 
             assertThat(heard.poll(30, TimeUnit.SECONDS))
@@ -68,7 +68,7 @@ class ExtensionUpgradeTest {
     private void greet(ServerSocket server) {
         try (var socket = server.accept()) {
             var in = new BufferedInputStream(socket.getInputStream());
-            var head = FakeAgent.head(in);
+            var head = FakeKubelet.head(in);
             heard.add(head);
             var out = socket.getOutputStream();
             NodeStreamTest.handshake(head, out);
@@ -80,7 +80,7 @@ class ExtensionUpgradeTest {
         }
     }
 
-    private final class Listener implements WebSocket.Listener {
+    private final class TextListener implements WebSocket.Listener {
         @Override
         public @Nullable CompletionStage<?> onText(
                 WebSocket from, CharSequence text, boolean last) {

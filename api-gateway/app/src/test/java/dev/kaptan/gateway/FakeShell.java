@@ -14,7 +14,7 @@ import java.time.Duration;
  * A command with a terminal, as a node agent serves it over {@code v5.channel.k8s.io}. The test
  * writes what the command writes, and reads what it is sent.
  */
-final class FakeShell implements FakeAgent.Conversation {
+final class FakeShell implements FakeKubelet.ConnectionScript {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final int FINAL_BINARY = 0x82;

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.ApiServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.ApiServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +22,7 @@ class FullHeapTest {
 
     @TempDir Path folder;
 
-    private static HttpResponse<String> create(RunningGateway gateway, String path, String object)
+    private static HttpResponse<String> create(TestGateway gateway, String path, String object)
             throws IOException, InterruptedException {
         var request =
                 gateway.request(path)
@@ -34,7 +34,7 @@ class FullHeapTest {
     @Test
     void refusesNewObjectsAndServesAllElse() throws Exception {
         try (var gateway =
-                RunningGateway.start(
+                TestGateway.start(
                         folder, ApiServer::start, "--kaptan.gateway.limits.full-heap=0")) {
             var refused = create(gateway, MAPS, "{\"metadata\":{\"name\":\"a\"}}");
             assertThat(refused.statusCode()).isEqualTo(429);

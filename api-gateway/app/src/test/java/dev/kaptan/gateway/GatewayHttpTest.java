@@ -1,10 +1,10 @@
 package dev.kaptan.gateway;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.api.engine.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,12 +31,12 @@ class GatewayHttpTest {
 
     @TempDir static Path folder;
     private static final ScriptedEngine engine = new ScriptedEngine();
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
     private static HttpClient admin;
 
     @BeforeAll
     static void start() throws IOException {
-        gateway = RunningGateway.start(folder, config -> engine);
+        gateway = TestGateway.start(folder, config -> engine);
         admin = gateway.admin();
     }
 
@@ -71,7 +71,7 @@ class GatewayHttpTest {
     void refusesEndlessHeaders() throws Exception {
         String request =
                 "GET /version HTTP/1.1\r\nHost: a\r\nX: " + "x".repeat(40_000) + "\r\n\r\n";
-        assertThat(new RawHttps(gateway, "CN=alice").exchange(request))
+        assertThat(new RawHttpsClient(gateway, "CN=alice").exchange(request))
                 .startsWith("HTTP/1.1 431 ")
                 .contains("\"kind\":\"Status\"");
     }
@@ -104,7 +104,7 @@ class GatewayHttpTest {
 
     @Test
     void refusesABrokenEscape() throws Exception {
-        var client = new RawHttps(gateway, "CN=admin,O=system:masters");
+        var client = new RawHttpsClient(gateway, "CN=admin,O=system:masters");
         assertThat(client.exchange("GET /api/%zz HTTP/1.1\r\nHost: x\r\n\r\n"))
                 .startsWith("HTTP/1.1 400");
     }
@@ -112,7 +112,7 @@ class GatewayHttpTest {
     /** Jetty refuses it before anything of ours sees it. */
     @Test
     void answersWhatIsNoHttpWithAStatus() throws Exception {
-        var client = new RawHttps(gateway, "CN=admin,O=system:masters");
+        var client = new RawHttpsClient(gateway, "CN=admin,O=system:masters");
         assertThat(client.exchange("GET /api HTTP/1.1\r\nHost: x\r\nContent-Length: x\r\n\r\n"))
                 .startsWith("HTTP/1.1 400")
                 .contains("\"kind\":\"Status\"", "\"reason\":\"BadRequest\"");

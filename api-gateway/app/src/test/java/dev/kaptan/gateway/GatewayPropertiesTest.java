@@ -1,11 +1,11 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
+import dev.kaptan.gateway.etcd.EtcdEndpoints;
+import dev.kaptan.gateway.server.ListenAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.podsecurity.PodSecurityConfig;
-import dev.kaptan.gateway.etcd.EtcdEndpoints;
-import dev.kaptan.gateway.server.ListenAddress;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,8 +46,8 @@ class GracefulShutdownTest {
     @Test
     void clientsMoveOnToAnotherGateway() throws Exception {
         try (var store = new InMemoryKeyValueStore(Clock.systemUTC());
-                var going = RunningGateway.on(store, folder("going"), PATIENT);
-                var staying = RunningGateway.on(store, folder("staying"));
+                var going = TestGateway.on(store, folder("going"), PATIENT);
+                var staying = TestGateway.on(store, folder("staying"));
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
                 clientsMove(going, List.of(going, staying), threads);
@@ -58,16 +58,16 @@ class GracefulShutdownTest {
     }
 
     private static void clientsMove(
-            RunningGateway going, List<RunningGateway> gateways, ExecutorService threads)
+            TestGateway going, List<TestGateway> gateways, ExecutorService threads)
             throws Exception {
         var writers =
                 List.of(
-                        new MovingWriter(gateways, Version.HTTP_2, "a"),
-                        new MovingWriter(gateways, Version.HTTP_2, "b"),
-                        new MovingWriter(gateways, Version.HTTP_1_1, "c"));
+                        new FailoverWriter(gateways, Version.HTTP_2, "a"),
+                        new FailoverWriter(gateways, Version.HTTP_2, "b"),
+                        new FailoverWriter(gateways, Version.HTTP_1_1, "c"));
         var seen = new ArrayList<Future<List<String>>>();
         for (var version : Version.values()) {
-            var watcher = new MovingWatcher(gateways, version);
+            var watcher = new FailoverWatcher(gateways, version);
             seen.add(threads.submit(watcher::watchToTheEnd));
             watcher.awaitFirst();
         }
@@ -83,13 +83,13 @@ class GracefulShutdownTest {
             writers.get(i).finish();
             names.addAll(written.get(i).get());
         }
-        new MovingWriter(gateways, Version.HTTP_2, MovingWatcher.END).writeOnce();
+        new FailoverWriter(gateways, Version.HTTP_2, FailoverWatcher.END).writeOnce();
         for (var each : seen) {
             assertThat(each.get()).containsExactlyInAnyOrderElementsOf(names);
         }
     }
 
-    private RunningGateway slow(CountDownLatch asked, CountDownLatch answer, String... more)
+    private TestGateway slow(CountDownLatch asked, CountDownLatch answer, String... more)
             throws IOException {
         var engine = new ScriptedEngine();
         engine.on(
@@ -103,11 +103,11 @@ class GracefulShutdownTest {
                     }
                     return ScriptedEngine.text("late");
                 });
-        return RunningGateway.start(folder("slow"), config -> engine, more);
+        return TestGateway.start(folder("slow"), config -> engine, more);
     }
 
     private static CompletableFuture<HttpResponse<String>> ask(
-            RunningGateway gateway, Version version) {
+            TestGateway gateway, Version version) {
         var request = gateway.request(SLOW).version(version).build();
         return gateway.admin().sendAsync(request, BodyHandlers.ofString());
     }
@@ -131,7 +131,7 @@ class GracefulShutdownTest {
         }
     }
 
-    private static void awaitRefusal(RunningGateway gateway) throws Exception {
+    private static void awaitRefusal(TestGateway gateway) throws Exception {
         while (true) {
             try (var client = gateway.admin()) {
                 gateway.get(client, "/readyz");
@@ -160,7 +160,7 @@ class GracefulShutdownTest {
     void balancersHearOfItBeforeAnythingElseChanges() throws Exception {
         try (var store = new InMemoryKeyValueStore(Clock.systemUTC());
                 var gateway =
-                        RunningGateway.on(
+                        TestGateway.on(
                                 store,
                                 folder("delayed"),
                                 "--kaptan.gateway.shutdown.delay-duration=1h")) {

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,7 +65,7 @@ class NodeStreamTest {
 
     @TempDir static Path folder;
     private static final ScriptedEngine engine = new ScriptedEngine();
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
 
     @BeforeAll
     static void start() throws IOException {
@@ -73,7 +73,7 @@ class NodeStreamTest {
         agents = kubelet;
         var client = kubelet.client("CN=kube-apiserver-kubelet-client");
         gateway =
-                RunningGateway.start(
+                TestGateway.start(
                         folder,
                         config -> engine,
                         "--kaptan.gateway.kubelet.certificate=" + client.certificate(),
@@ -88,15 +88,15 @@ class NodeStreamTest {
         gateway.close();
     }
 
-    private static FakeAgent agent(String nodeName, FakeAgent.Conversation conversation)
+    private static FakeKubelet agent(String nodeName, FakeKubelet.ConnectionScript conversation)
             throws IOException {
-        var agent = new FakeAgent(agents, nodeName, conversation);
+        var agent = new FakeKubelet(agents, nodeName, conversation);
         serve(LOG, agent, "/containerLogs/default/web/app?follow=true", false);
         serve(EXEC, agent, "/exec/default/web/app?command=sh", true);
         return agent;
     }
 
-    private static void serve(String path, FakeAgent agent, String target, boolean upgrade) {
+    private static void serve(String path, FakeKubelet agent, String target, boolean upgrade) {
         engine.on(
                 path,
                 request ->
@@ -111,12 +111,12 @@ class NodeStreamTest {
                 agent(
                         "node-1",
                         (head, in, out) -> {
-                            FakeAgent.write(
+                            FakeKubelet.write(
                                     out,
                                     "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\n"
                                             + "Transfer-Encoding: chunked\r\n\r\n4\r\none\n\r\n");
                             second.await(30, TimeUnit.SECONDS);
-                            FakeAgent.write(out, "4;x=y\r\ntwo\n\r\n0\r\n\r\n");
+                            FakeKubelet.write(out, "4;x=y\r\ntwo\n\r\n0\r\n\r\n");
                         })) {
             var request = gateway.request(LOG).build();
             var lines = gateway.admin().send(request, BodyHandlers.ofLines()).body().iterator();
@@ -135,7 +135,7 @@ class NodeStreamTest {
                 agent(
                         "node-1",
                         (head, in, out) ->
-                                FakeAgent.write(out, "HTTP/1.1 200 OK\r\n\r\nsome log"))) {
+                                FakeKubelet.write(out, "HTTP/1.1 200 OK\r\n\r\nsome log"))) {
             var text = new LinkedBlockingQueue<String>();
             gateway.admin()
                     .newWebSocketBuilder()
@@ -171,7 +171,7 @@ class NodeStreamTest {
                 agent(
                         "node-1",
                         (head, in, out) -> {
-                            FakeAgent.write(out, "HTTP/1.1 200 OK\r\n\r\nfirst\n");
+                            FakeKubelet.write(out, "HTTP/1.1 200 OK\r\n\r\nfirst\n");
                             in.read();
                         })) {
             var request = gateway.request(LOG).build();
@@ -189,7 +189,7 @@ class NodeStreamTest {
                 agent(
                         "node-1",
                         (head, in, out) ->
-                                FakeAgent.write(
+                                FakeKubelet.write(
                                         out,
                                         "HTTP/1.1 400 Bad Request\r\nContent-Length: "
                                                 + text.length()
@@ -227,7 +227,7 @@ class NodeStreamTest {
     void passesFramesThroughUnchangedBothWays() throws Exception {
         try (var agent = agent("node-1", NodeStreamTest::echo);
                 var socket = rawClient()) {
-            FakeAgent.write(
+            FakeKubelet.write(
                     socket.getOutputStream(),
                     "GET "
                             + EXEC
@@ -236,7 +236,7 @@ class NodeStreamTest {
                             + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"
                             + "Sec-WebSocket-Protocol: v5.channel.k8s.io, v4.channel.k8s.io\r\n"
                             + "\r\n");
-            var head = FakeAgent.head(socket.getInputStream());
+            var head = FakeKubelet.head(socket.getInputStream());
             assertThat(head)
                     .startsWith("HTTP/1.1 101")
                     .containsIgnoringCase("upgrade: websocket")
@@ -255,7 +255,7 @@ class NodeStreamTest {
     @Test
     void endsBothSidesWhenTheClientHangsUp() throws Exception {
         try (var agent = agent("node-1", NodeStreamTest::echo)) {
-            var socket = exec(new Frames());
+            var socket = exec(new FrameSizeListener());
             socket.abort();
             assertThat(agent.ended.await(30, TimeUnit.SECONDS)).isTrue();
         }
@@ -275,7 +275,7 @@ class NodeStreamTest {
                             out.flush();
                             in.read();
                         })) {
-            var frames = new Frames();
+            var frames = new FrameSizeListener();
             exec(frames);
             int received = 0;
             while (received < size) {
@@ -290,9 +290,9 @@ class NodeStreamTest {
 
     @Test
     void passesSpdyThroughUnchangedBothWays() throws Exception {
-        FakeAgent.Conversation conversation =
+        FakeKubelet.ConnectionScript conversation =
                 (head, in, out) -> {
-                    FakeAgent.write(
+                    FakeKubelet.write(
                             out,
                             "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\n"
                                     + "Upgrade: SPDY/3.1\r\n"
@@ -302,7 +302,7 @@ class NodeStreamTest {
         try (var agent = agent("node-1", conversation);
                 var socket = rawClient()) {
             var early = "the first bytes come with the request";
-            FakeAgent.write(
+            FakeKubelet.write(
                     socket.getOutputStream(),
                     "POST "
                             + EXEC
@@ -311,7 +311,7 @@ class NodeStreamTest {
                             + "X-Stream-Protocol-Version: v5.channel.k8s.io\r\n"
                             + "X-Stream-Protocol-Version: v4.channel.k8s.io\r\n\r\n"
                             + early);
-            assertThat(FakeAgent.head(socket.getInputStream()))
+            assertThat(FakeKubelet.head(socket.getInputStream()))
                     .startsWith("HTTP/1.1 101")
                     .containsIgnoringCase("\r\nUpgrade: SPDY/3.1\r\n")
                     .containsIgnoringCase("\r\nX-Stream-Protocol-Version: v4.channel.k8s.io\r\n");
@@ -336,13 +336,13 @@ class NodeStreamTest {
                         agent(
                                 "node-1",
                                 (head, in, out) ->
-                                        FakeAgent.write(
+                                        FakeKubelet.write(
                                                 out,
                                                 "HTTP/1.1 403 Forbidden\r\n"
                                                         + "Content-Length: 12\r\n\r\n"
                                                         + "none of them"));
                 var socket = rawClient()) {
-            FakeAgent.write(
+            FakeKubelet.write(
                     socket.getOutputStream(),
                     "POST "
                             + EXEC
@@ -392,7 +392,7 @@ class NodeStreamTest {
         var key = head.lines().filter(line -> line.startsWith("Sec-WebSocket-Key")).findFirst();
         var text = key.orElseThrow().substring(19) + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
         var sha1 = MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
-        FakeAgent.write(
+        FakeKubelet.write(
                 out,
                 "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                         + "Sec-WebSocket-Accept: "
@@ -400,7 +400,7 @@ class NodeStreamTest {
                         + "\r\nSec-WebSocket-Protocol: v5.channel.k8s.io\r\n\r\n");
     }
 
-    private static final class Frames implements WebSocket.Listener {
+    private static final class FrameSizeListener implements WebSocket.Listener {
         final LinkedBlockingQueue<Integer> sizes = new LinkedBlockingQueue<>();
 
         @Override

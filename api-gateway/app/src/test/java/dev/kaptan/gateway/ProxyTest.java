@@ -1,11 +1,11 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kaptan.api.engine.request.ApiResponse;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -47,14 +47,14 @@ class ProxyTest {
 
     @TempDir static Path folder;
     private static final ScriptedEngine engine = new ScriptedEngine();
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
 
     private final BlockingQueue<String> heads = new LinkedBlockingQueue<>();
     private ServerSocket server;
 
     @BeforeAll
     static void start() throws IOException {
-        gateway = RunningGateway.start(folder, config -> engine);
+        gateway = TestGateway.start(folder, config -> engine);
     }
 
     @AfterAll
@@ -72,7 +72,7 @@ class ProxyTest {
         server.close();
     }
 
-    private interface Conversation {
+    private interface ConnectionScript {
         void hold(InputStream in, OutputStream out) throws Exception;
     }
 
@@ -86,12 +86,12 @@ class ProxyTest {
     }
 
     /** Answers one request to a path below the proxy. */
-    private void serve(String path, Conversation conversation) {
+    private void serve(String path, ConnectionScript conversation) {
         route(path);
         Thread.startVirtualThread(() -> {
             try (var socket = server.accept()) {
                 var in = new BufferedInputStream(socket.getInputStream());
-                heads.add(FakeAgent.head(in));
+                heads.add(FakeKubelet.head(in));
                 conversation.hold(in, socket.getOutputStream());
             } catch (Exception e) {
                 heads.add("the client left: " + e.getMessage());

@@ -1,11 +1,11 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +28,7 @@ class RequestTimeoutTest {
         var interrupted = new CountDownLatch(1);
         engine.on("/version", request -> late(interrupted));
         var limit = "--kaptan.gateway.limits.request-timeout=1s";
-        try (var gateway = RunningGateway.start(folder, config -> engine, limit)) {
+        try (var gateway = TestGateway.start(folder, config -> engine, limit)) {
             var answer = gateway.get(gateway.admin(), "/version");
             assertThat(answer.statusCode()).isEqualTo(504);
             assertThat(message(answer))
@@ -57,7 +57,7 @@ class RequestTimeoutTest {
         engine.on("/version", request -> late(interrupted));
         engine.on("/healthz", request -> ScriptedEngine.text("ok"));
         engine.on("/api/v1/pods", request -> ScriptedEngine.text("a watch"));
-        try (var gateway = RunningGateway.start(folder, config -> engine)) {
+        try (var gateway = TestGateway.start(folder, config -> engine)) {
             var admin = gateway.admin();
             assertThat(gateway.get(admin, "/version?timeout=300ms").statusCode()).isEqualTo(504);
             assertThat(interrupted.getCount()).isZero();
@@ -89,7 +89,7 @@ class RequestTimeoutTest {
                 "/version",
                 request -> ScriptedEngine.text(new String(request.body().read(), US_ASCII)));
         var limit = "--kaptan.gateway.limits.request-timeout=1s";
-        try (var gateway = RunningGateway.start(folder, config -> engine, limit)) {
+        try (var gateway = TestGateway.start(folder, config -> engine, limit)) {
             var tls = gateway.tls(gateway.pki.client("CN=admin,O=system:masters"));
             int port = gateway.uri("/").getPort();
             try (var socket = tls.getSocketFactory().createSocket("127.0.0.1", port)) {

@@ -1,13 +1,13 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.engine.auth.TokenAuthenticator;
-import dev.kaptan.api.engine.auth.User;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
+import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.discovery.HealthCheck;
-import dev.kaptan.api.engine.flow.FlowRules;
-import dev.kaptan.api.engine.request.ApiRequest;
-import dev.kaptan.api.engine.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
+import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.status.ApiException;
 
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ final class ScriptedEngine implements ApiServer {
     private final Map<String, Boolean> granted = new ConcurrentHashMap<>();
 
     /** How requests share the server; nothing limits them before. */
-    volatile FlowRules flowRules = FlowRules.NONE;
+    volatile FlowControlRules flowRules = FlowControlRules.NONE;
 
     void on(String path, Function<ApiRequest, ApiResponse> answer) {
         answers.put(path, answer);
@@ -69,7 +69,7 @@ final class ScriptedEngine implements ApiServer {
     }
 
     @Override
-    public FlowRules flowRules() {
+    public FlowControlRules flowRules() {
         return flowRules;
     }
 

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.ApiServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.kaptan.api.engine.ApiServer;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,11 +23,11 @@ import java.util.zip.GZIPInputStream;
 class SwaggerUiTest {
 
     @TempDir static Path folder;
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
 
     @BeforeAll
     static void start() throws IOException {
-        gateway = RunningGateway.start(folder, ApiServer::start);
+        gateway = TestGateway.start(folder, ApiServer::start);
     }
 
     @AfterAll
@@ -37,8 +37,8 @@ class SwaggerUiTest {
 
     @Test
     void aUserSignsInAndListsNamespacesThroughThePage() throws Exception {
-        assumeTrue(Browser.installed(), "chromedriver is not installed");
-        try (var browser = new Browser(folder)) {
+        assumeTrue(HeadlessBrowser.installed(), "chromedriver is not installed");
+        try (var browser = new HeadlessBrowser(folder)) {
             while (!listsNamespaces(browser)) {
                 // Chromium drops its requests where other tests start containers meanwhile.
             }
@@ -48,7 +48,7 @@ class SwaggerUiTest {
         }
     }
 
-    private static boolean listsNamespaces(Browser browser) throws Exception {
+    private static boolean listsNamespaces(HeadlessBrowser browser) throws Exception {
         try {
             // Without it, a second attempt would not load the page again.
             browser.open(URI.create("about:blank"));
@@ -63,7 +63,7 @@ class SwaggerUiTest {
             browser.click(".opblock.is-open .execute");
             browser.awaitText(".live-responses-table", "kube-node-lease");
             return true;
-        } catch (Browser.NetworkChangedException e) {
+        } catch (HeadlessBrowser.NetworkChangedException e) {
             return false;
         }
     }

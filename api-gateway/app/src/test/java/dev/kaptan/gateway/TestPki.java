@@ -1,11 +1,11 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
+import dev.kaptan.gateway.tls.TlsContexts;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 
-import dev.kaptan.gateway.tls.PemFiles;
-import dev.kaptan.gateway.tls.SingleIdentity;
-import dev.kaptan.gateway.tls.TlsContexts;
 
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -96,7 +96,7 @@ public final class TestPki {
 
     /** For a server that names this authority to its clients. */
     SSLContext serverTls(Identity identity) {
-        var shown = SingleIdentity.load(identity.certificate(), identity.key());
+        var shown = SingleCertificateKeyManager.load(identity.certificate(), identity.key());
         var authorities = PemFiles.certificates(authorityFile());
         return TlsContexts.server(() -> shown, () -> authorities);
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.request.ApiRequest;
-import dev.kaptan.api.engine.request.ApiResponse;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,14 +35,14 @@ class WatchTest {
 
     @TempDir static Path folder;
     private static final ScriptedEngine engine = new ScriptedEngine();
-    private static RunningGateway gateway;
+    private static TestGateway gateway;
 
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final CountDownLatch over = new CountDownLatch(1);
 
     @BeforeAll
     static void start() throws IOException {
-        gateway = RunningGateway.start(folder, config -> engine);
+        gateway = TestGateway.start(folder, config -> engine);
     }
 
     @AfterAll
@@ -102,7 +102,7 @@ class WatchTest {
 
     @Test
     void sendsAMessageForEachEventOverWebSocket() throws Exception {
-        var client = new Messages();
+        var client = new MessageCollector();
         var socket = connect(client, "secret-less");
         events.add("{\"type\":\"ADDED\"}");
         assertThat(client.texts.poll(30, TimeUnit.SECONDS)).isEqualTo("{\"type\":\"ADDED\"}");
@@ -116,7 +116,7 @@ class WatchTest {
 
     @Test
     void endsTheWatchWhenTheWebSocketClientCloses() throws Exception {
-        var socket = connect(new Messages(), "any");
+        var socket = connect(new MessageCollector(), "any");
         socket.sendClose(1000, "bye").join();
         assertThat(over.await(30, TimeUnit.SECONDS)).isTrue();
     }
@@ -132,7 +132,7 @@ class WatchTest {
                 gateway.withoutCertificate()
                         .newWebSocketBuilder()
                         .subprotocols(token, "base64.binary.k8s.io")
-                        .buildAsync(address(), new Messages())
+                        .buildAsync(address(), new MessageCollector())
                         .join();
         assertThat(socket.getSubprotocol()).isEqualTo("base64.binary.k8s.io");
         socket.abort();
@@ -143,7 +143,7 @@ class WatchTest {
         var connecting =
                 gateway.withoutCertificate()
                         .newWebSocketBuilder()
-                        .buildAsync(address(), new Messages());
+                        .buildAsync(address(), new MessageCollector());
         assertThatThrownBy(connecting::join)
                 .isInstanceOf(CompletionException.class)
                 .cause()
@@ -156,7 +156,7 @@ class WatchTest {
         return URI.create("wss://127.0.0.1:" + gateway.port() + PATH + "?watch=true");
     }
 
-    private static WebSocket connect(Messages client, String protocol) {
+    private static WebSocket connect(MessageCollector client, String protocol) {
         return gateway.admin()
                 .newWebSocketBuilder()
                 .subprotocols(protocol)
@@ -164,7 +164,7 @@ class WatchTest {
                 .join();
     }
 
-    private static final class Messages implements WebSocket.Listener {
+    private static final class MessageCollector implements WebSocket.Listener {
         final BlockingQueue<String> texts = new LinkedBlockingQueue<>();
         final CountDownLatch closed = new CountDownLatch(1);
         volatile int code;

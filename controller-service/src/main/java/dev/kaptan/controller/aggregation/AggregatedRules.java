@@ -1,6 +1,6 @@
 package dev.kaptan.controller.aggregation;
 
-import dev.kaptan.client.meta.Selectors;
+import dev.kaptan.client.meta.LabelSelectors;
 
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
@@ -34,7 +34,7 @@ final class AggregatedRules {
         var rules = new LinkedHashSet<PolicyRule>();
         for (var selector : role.getAggregationRule().getClusterRoleSelectors()) {
             others.stream()
-                    .filter(other -> Selectors.matches(selector, other.getMetadata().getLabels()))
+                    .filter(other -> LabelSelectors.matches(selector, other.getMetadata().getLabels()))
                     .forEach(other -> rules.addAll(other.getRules()));
         }
         var wanted = List.copyOf(rules);

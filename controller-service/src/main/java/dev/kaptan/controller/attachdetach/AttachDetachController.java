@@ -1,9 +1,9 @@
 package dev.kaptan.controller.attachdetach;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Informers;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -26,7 +26,7 @@ public final class AttachDetachController implements ControlLoop {
     private static final int WORKERS = 5;
 
     private final ControllerContext context;
-    private final StorageView view;
+    private final AttachmentLister view;
     private final AttachmentExecutor executor;
     private final Controller<String> controller;
 
@@ -36,23 +36,23 @@ public final class AttachDetachController implements ControlLoop {
     public AttachDetachController(ControllerContext shared) {
         var context = shared.of("attachdetach-controller");
         this.context = context;
-        view = new StorageView(context.informers());
+        view = new AttachmentLister(context.informers());
         executor = new AttachmentExecutor(context.client(), context.events());
         controller = context.controllers().controller("attachdetach", WORKERS, this::reconcile);
         follow(context.informers());
     }
 
-    private void follow(Informers informers) {
+    private void follow(SharedInformers informers) {
         informers
                 .of(Pod.class)
-                .handle(Handler.onAny(pod -> view.volumesOf(pod).forEach(this::enqueue)));
-        informers.of(PersistentVolume.class).handle(Handler.onAny(this::volumeChanged));
+                .handle(InformerEventHandler.onAny(pod -> view.volumesOf(pod).forEach(this::enqueue)));
+        informers.of(PersistentVolume.class).handle(InformerEventHandler.onAny(this::volumeChanged));
         informers
                 .of(PersistentVolumeClaim.class)
-                .handle(Handler.onAny(claim -> enqueue(claim.getSpec().getVolumeName())));
-        informers.of(VolumeAttachment.class).handle(new Attachments());
-        informers.of(CSIDriver.class).handle(Handler.onAny(this::driverChanged));
-        informers.of(Node.class).handle(new Nodes());
+                .handle(InformerEventHandler.onAny(claim -> enqueue(claim.getSpec().getVolumeName())));
+        informers.of(VolumeAttachment.class).handle(new AttachmentHandler());
+        informers.of(CSIDriver.class).handle(InformerEventHandler.onAny(this::driverChanged));
+        informers.of(Node.class).handle(new NodeHandler());
     }
 
     private void volumeChanged(PersistentVolume volume) {
@@ -88,10 +88,10 @@ public final class AttachDetachController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(String name) throws InterruptedException {
+    private ReconcileResult reconcile(String name) throws InterruptedException {
         var found = view.of(name, this::idleFor);
         if (found == null) {
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         found.attachments().stream()
                 .map(each -> each.getMetadata().getName())
@@ -103,9 +103,9 @@ public final class AttachDetachController implements ControlLoop {
             waits |= !executor.carryOut(found.volume(), step);
         }
         if (waits) {
-            return Outcome.retry();
+            return ReconcileResult.retry();
         }
-        return plan.again() == null ? Outcome.done() : Outcome.again(plan.again());
+        return plan.again() == null ? ReconcileResult.done() : ReconcileResult.again(plan.again());
     }
 
     private Duration idleFor(String attachment) {
@@ -113,10 +113,10 @@ public final class AttachDetachController implements ControlLoop {
         return Duration.between(idle.computeIfAbsent(attachment, absent -> now), now);
     }
 
-    private final class Attachments implements Handler<VolumeAttachment> {
+    private final class AttachmentHandler implements InformerEventHandler<VolumeAttachment> {
         @Override
         public void added(VolumeAttachment attachment) {
-            enqueue(StorageView.volumeOf(attachment));
+            enqueue(AttachmentLister.volumeOf(attachment));
         }
 
         @Override
@@ -132,7 +132,7 @@ public final class AttachDetachController implements ControlLoop {
     }
 
     /** Most changes of Nodes have nothing to do with volumes. */
-    private final class Nodes implements Handler<Node> {
+    private final class NodeHandler implements InformerEventHandler<Node> {
         @Override
         public void added(Node node) {
             view.volumesOn(node.getMetadata().getName())
@@ -149,9 +149,9 @@ public final class AttachDetachController implements ControlLoop {
         private List<Object> facts(Node node) {
             var annotations = node.getMetadata().getAnnotations();
             return List.of(
-                    AttachmentView.status(node).getVolumesInUse(),
-                    AttachmentView.status(node).getVolumesAttached(),
-                    AttachmentView.taints(node),
+                    VolumeAttachState.status(node).getVolumesInUse(),
+                    VolumeAttachState.status(node).getVolumesAttached(),
+                    VolumeAttachState.taints(node),
                     Objects.requireNonNullElse(annotations, Map.of()));
         }
 

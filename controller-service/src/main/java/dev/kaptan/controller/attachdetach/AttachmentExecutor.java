@@ -1,7 +1,7 @@
 package dev.kaptan.controller.attachdetach;
 
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.volume.CsiNames;
+import dev.kaptan.client.volume.CsiVolumeNames;
 import dev.kaptan.controller.dynamic.DynamicClient;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -36,14 +36,14 @@ final class AttachmentExecutor {
     }
 
     /** Returns false where the step has to wait. */
-    boolean carryOut(PersistentVolume volume, Step step) throws InterruptedException {
+    boolean carryOut(PersistentVolume volume, AttachmentStep step) throws InterruptedException {
         switch (step) {
-            case Step.Attach(var node) -> attach(volume, node);
-            case Step.Announce announce -> announce(volume, announce);
-            case Step.Detach detach -> {
+            case AttachmentStep.Attach(var node) -> attach(volume, node);
+            case AttachmentStep.MarkAttached announce -> announce(volume, announce);
+            case AttachmentStep.Detach detach -> {
                 return detach(volume, detach);
             }
-            case Step.Tell(var pod, var message) ->
+            case AttachmentStep.WarnPod(var pod, var message) ->
                     events.warning(pod, "FailedAttachVolume", message);
         }
         return true;
@@ -55,7 +55,7 @@ final class AttachmentExecutor {
                 new VolumeAttachmentBuilder()
                         .withNewMetadata()
                         .withName(
-                                CsiNames.attachment(
+                                CsiVolumeNames.attachment(
                                         source.getDriver(), source.getVolumeHandle(), node))
                         .endMetadata()
                         .withNewSpec()
@@ -75,8 +75,8 @@ final class AttachmentExecutor {
         }
     }
 
-    private void announce(PersistentVolume volume, Step.Announce step) throws InterruptedException {
-        if (announced(step.node(), AttachmentView.nameOf(volume), true) != null) {
+    private void announce(PersistentVolume volume, AttachmentStep.MarkAttached step) throws InterruptedException {
+        if (announced(step.node(), VolumeAttachState.nameOf(volume), true) != null) {
             var message =
                     "AttachVolume.Attach succeeded for volume \"%s\" "
                             .formatted(volume.getMetadata().getName());
@@ -84,13 +84,13 @@ final class AttachmentExecutor {
         }
     }
 
-    private boolean detach(PersistentVolume volume, Step.Detach step) throws InterruptedException {
-        var name = AttachmentView.nameOf(volume);
+    private boolean detach(PersistentVolume volume, AttachmentStep.Detach step) throws InterruptedException {
+        var name = VolumeAttachState.nameOf(volume);
         var spec = step.attachment().getSpec();
         var node = announced(spec.getNodeName(), name, false);
         if (!step.forced()
                 && node != null
-                && AttachmentView.status(node).getVolumesInUse().contains(name)) {
+                && VolumeAttachState.status(node).getVolumesInUse().contains(name)) {
             var back = announced(spec.getNodeName(), name, true);
             return false;
         }
@@ -115,7 +115,7 @@ final class AttachmentExecutor {
         if (now == null) {
             return null;
         }
-        var all = new ArrayList<>(AttachmentView.status(now).getVolumesAttached());
+        var all = new ArrayList<>(VolumeAttachState.status(now).getVolumesAttached());
         boolean differs = all.removeIf(each -> each.getName().equals(volume)) != attached;
         if (!differs) {
             return now;

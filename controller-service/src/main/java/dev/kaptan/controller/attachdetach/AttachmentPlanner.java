@@ -1,6 +1,6 @@
 package dev.kaptan.controller.attachdetach;
 
-import dev.kaptan.client.meta.Owners;
+import dev.kaptan.client.meta.OwnerReferences;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -24,22 +24,22 @@ final class AttachmentPlanner {
     /** After which a volume is taken from a node that is not ready and still claims to use it. */
     static final Duration PATIENCE = Duration.ofMinutes(6);
 
-    private final AttachmentView view;
-    private final List<Step> steps = new ArrayList<>();
+    private final VolumeAttachState view;
+    private final List<AttachmentStep> steps = new ArrayList<>();
     private final Set<String> holders = new HashSet<>();
     private @Nullable Duration again;
 
     /**
      * @param again when to plan anew, though nothing may have changed; null for never
      */
-    record Plan(List<Step> steps, @Nullable Duration again) {}
+    record Plan(List<AttachmentStep> steps, @Nullable Duration again) {}
 
-    private AttachmentPlanner(AttachmentView view) {
+    private AttachmentPlanner(VolumeAttachState view) {
         this.view = view;
         view.attachments().forEach(each -> holders.add(each.getSpec().getNodeName()));
     }
 
-    static Plan plan(AttachmentView view) {
+    static Plan plan(VolumeAttachState view) {
         var planner = new AttachmentPlanner(view);
         view.attachments().forEach(planner::look);
         view.users().keySet().forEach(planner::attach);
@@ -48,33 +48,33 @@ final class AttachmentPlanner {
 
     private void look(VolumeAttachment attachment) {
         var node = attachment.getSpec().getNodeName();
-        if (Owners.terminating(attachment)) {
+        if (OwnerReferences.terminating(attachment)) {
             return; // its attacher is at work
         }
         if (!view.wantedOn(node)) {
             detach(attachment, view.nodes().get(node));
-        } else if (AttachmentView.isAttached(attachment)) {
+        } else if (VolumeAttachState.isAttached(attachment)) {
             if (!view.isAnnouncedTo(node)) {
-                steps.add(new Step.Announce(node, usersOn(node)));
+                steps.add(new AttachmentStep.MarkAttached(node, usersOn(node)));
             }
-        } else if (AttachmentView.error(attachment) != null) {
+        } else if (VolumeAttachState.error(attachment) != null) {
             tell(
                     node,
                     "AttachVolume.Attach failed for volume \"%s\" : %s"
-                            .formatted(volumeName(), AttachmentView.error(attachment)));
+                            .formatted(volumeName(), VolumeAttachState.error(attachment)));
         }
     }
 
     private void detach(VolumeAttachment attachment, @Nullable Node node) {
         if (node == null || !uses(node)) {
-            steps.add(new Step.Detach(attachment, false));
+            steps.add(new AttachmentStep.Detach(attachment, false));
         } else if (isOutOfService(node)) {
-            steps.add(new Step.Detach(attachment, true));
+            steps.add(new AttachmentStep.Detach(attachment, true));
         } else if (!Readiness.isNodeReady(node)) {
             var name = attachment.getMetadata().getName();
             var idle = view.idle().getOrDefault(name, Duration.ZERO);
             if (idle.compareTo(PATIENCE) >= 0) {
-                steps.add(new Step.Detach(attachment, true));
+                steps.add(new AttachmentStep.Detach(attachment, true));
             } else {
                 again = PATIENCE.minus(idle);
             }
@@ -82,11 +82,11 @@ final class AttachmentPlanner {
     }
 
     private boolean uses(Node node) {
-        return AttachmentView.status(node).getVolumesInUse().contains(view.name());
+        return VolumeAttachState.status(node).getVolumesInUse().contains(view.name());
     }
 
     private static boolean isOutOfService(Node node) {
-        return AttachmentView.taints(node).stream()
+        return VolumeAttachState.taints(node).stream()
                 .anyMatch(taint -> "node.kubernetes.io/out-of-service".equals(taint.getKey()));
     }
 
@@ -98,7 +98,7 @@ final class AttachmentPlanner {
             tell(node, "Multi-Attach error for volume \"" + volumeName() + "\" " + obstacle(node));
         } else {
             holders.add(node);
-            steps.add(new Step.Attach(node));
+            steps.add(new AttachmentStep.Attach(node));
         }
     }
 
@@ -118,7 +118,7 @@ final class AttachmentPlanner {
     }
 
     private void tell(String node, String message) {
-        usersOn(node).forEach(pod -> steps.add(new Step.Tell(pod, message)));
+        usersOn(node).forEach(pod -> steps.add(new AttachmentStep.WarnPod(pod, message)));
     }
 
     private List<Pod> usersOn(String node) {

@@ -1,7 +1,7 @@
 package dev.kaptan.controller.autoscaling;
 
-import dev.kaptan.controller.autoscaling.Decision.Condition;
-import dev.kaptan.controller.autoscaling.Decision.Warning;
+import dev.kaptan.controller.autoscaling.ScalingDecision.Condition;
+import dev.kaptan.controller.autoscaling.ScalingDecision.WarningEvent;
 
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
@@ -26,17 +26,17 @@ final class AutoscalerPlanner {
     private static final int USUAL_PERCENT = 80;
 
     private final HorizontalPodAutoscalerSpec spec;
-    private final Target target;
-    private final LookTime now;
+    private final ScaleTarget target;
+    private final SyncTime now;
 
     /** By type, in upstream's order: that of their first mention. */
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
-    private final List<Warning> warnings = new ArrayList<>();
+    private final List<WarningEvent> warnings = new ArrayList<>();
     private ScalingHistory history;
 
     private AutoscalerPlanner(
-            HorizontalPodAutoscalerSpec spec, Target target, ScalingHistory history, LookTime now) {
+            HorizontalPodAutoscalerSpec spec, ScaleTarget target, ScalingHistory history, SyncTime now) {
         this.spec = spec;
         this.target = target;
         this.history = history;
@@ -46,13 +46,13 @@ final class AutoscalerPlanner {
     /**
      * @param history null at the first look
      */
-    static Decision plan(
+    static ScalingDecision plan(
             HorizontalPodAutoscalerSpec spec,
             String namespace,
-            Target target,
-            MetricSource source,
+            ScaleTarget target,
+            MetricsClient source,
             @Nullable ScalingHistory history,
-            LookTime now) {
+            SyncTime now) {
         var known =
                 history == null ? ScalingHistory.begin(target.replicas(), now.steady()) : history;
         return new AutoscalerPlanner(spec, target, known, now).plan(namespace, source);
@@ -67,7 +67,7 @@ final class AutoscalerPlanner {
         return spec.getMinReplicas() == null ? 1 : spec.getMinReplicas();
     }
 
-    private Decision plan(String namespace, MetricSource source) {
+    private ScalingDecision plan(String namespace, MetricsClient source) {
         int least = least(spec);
         int most = spec.getMaxReplicas();
         set(
@@ -90,25 +90,25 @@ final class AutoscalerPlanner {
             return resize(least, "Current number of replicas below Spec.MinReplicas", List.of());
         }
         var calculator =
-                new ReplicaCalculator(target, Tolerance.of(spec.getBehavior()), now.wall());
-        return measured(new MetricReader(source, namespace, calculator), least, most);
+                new ReplicaCalculator(target, ScalingTolerance.of(spec.getBehavior()), now.wall());
+        return measured(new MetricEvaluator(source, namespace, calculator), least, most);
     }
 
-    private Decision measured(MetricReader reader, int least, int most) {
+    private ScalingDecision measured(MetricEvaluator reader, int least, int most) {
         var metrics = spec.getMetrics().isEmpty() ? List.of(usual()) : spec.getMetrics();
         var statuses = new ArrayList<MetricStatus>();
-        Proposal.@Nullable Size largest = null;
-        Proposal.@Nullable Failed failure = null;
+        ReplicaProposal.@Nullable Replicas largest = null;
+        ReplicaProposal.@Nullable Failed failure = null;
         int failures = 0;
         for (var metric : metrics) {
             switch (reader.propose(metric)) {
-                case Proposal.Size size -> {
+                case ReplicaProposal.Replicas size -> {
                     statuses.add(size.status());
                     largest = larger(largest, size);
                 }
-                case Proposal.Failed failed -> {
-                    statuses.add(MetricReader.none());
-                    warnings.add(new Warning(failed.reason(), failed.message()));
+                case ReplicaProposal.Failed failed -> {
+                    statuses.add(MetricEvaluator.none());
+                    warnings.add(new WarningEvent(failed.reason(), failed.message()));
                     failure = failure == null ? failed : failure;
                     failures++;
                 }
@@ -123,7 +123,7 @@ final class AutoscalerPlanner {
                 "ValidMetricFound",
                 "the HPA was able to successfully calculate a replica count from "
                         + largest.name());
-        return paced(largest, new Pace.Range(target.replicas(), least, most), statuses);
+        return paced(largest, new ScalingBehavior.ReplicaBounds(target.replicas(), least, most), statuses);
     }
 
     /** What upstream's API fills in: 80 % of the requested CPU. */
@@ -137,14 +137,14 @@ final class AutoscalerPlanner {
                 .build();
     }
 
-    private static Proposal.Size larger(Proposal.@Nullable Size known, Proposal.Size other) {
+    private static ReplicaProposal.Replicas larger(ReplicaProposal.@Nullable Replicas known, ReplicaProposal.Replicas other) {
         return known == null || known.replicas() == 0 || other.replicas() > known.replicas()
                 ? other
                 : known;
     }
 
     /** Some metrics are enough to scale up, only all of them to scale down. */
-    private Decision unknown(Proposal.@Nullable Failed first, int failures, int metrics) {
+    private ScalingDecision unknown(ReplicaProposal.@Nullable Failed first, int failures, int metrics) {
         if (first != null) {
             set(
                     ACTIVE,
@@ -152,16 +152,16 @@ final class AutoscalerPlanner {
                     first.reason(),
                     "the HPA was unable to compute the replica count: " + first.message());
             warnings.add(
-                    new Warning(
+                    new WarningEvent(
                             "FailedComputeMetricsReplicas",
                             "invalid metrics (%d invalid out of %d), first error is: %s%s"
                                     .formatted(
                                             failures, metrics, first.context(), first.message())));
         }
-        return new Decision(target.replicas(), null, conditions(), null, warnings, history, true);
+        return new ScalingDecision(target.replicas(), null, conditions(), null, warnings, history, true);
     }
 
-    private Decision paced(Proposal.Size size, Pace.Range range, List<MetricStatus> statuses) {
+    private ScalingDecision paced(ReplicaProposal.Replicas size, ScalingBehavior.ReplicaBounds range, List<MetricStatus> statuses) {
         var pace = ScalingRules.of(spec.getBehavior());
         var stable = pace.stabilize(size.replicas(), range.current(), history, now.steady());
         history = history.recommended(size.replicas(), now.steady());
@@ -169,7 +169,7 @@ final class AutoscalerPlanner {
         set(ABLE, true, stable.reason(), stable.message());
         set("ScalingLimited", limited.applied(), limited.reason(), limited.message());
         if (limited.replicas() == range.current()) {
-            return new Decision(
+            return new ScalingDecision(
                     range.current(), null, conditions(), statuses, warnings, history, false);
         }
         return resize(
@@ -180,7 +180,7 @@ final class AutoscalerPlanner {
                 statuses);
     }
 
-    private Decision resize(int replicas, String reason, List<MetricStatus> statuses) {
+    private ScalingDecision resize(int replicas, String reason, List<MetricStatus> statuses) {
         set(
                 ABLE,
                 true,
@@ -189,11 +189,11 @@ final class AutoscalerPlanner {
         if (spec.getBehavior() != null) {
             history = history.changed(replicas - target.replicas(), now.steady());
         }
-        return new Decision(replicas, reason, conditions(), statuses, warnings, history, false);
+        return new ScalingDecision(replicas, reason, conditions(), statuses, warnings, history, false);
     }
 
-    private Decision keep(List<MetricStatus> statuses) {
-        return new Decision(
+    private ScalingDecision keep(List<MetricStatus> statuses) {
+        return new ScalingDecision(
                 target.replicas(), null, conditions(), statuses, warnings, history, false);
     }
 

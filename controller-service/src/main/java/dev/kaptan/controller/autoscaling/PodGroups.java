@@ -1,7 +1,7 @@
 package dev.kaptan.controller.autoscaling;
 
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Times;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.pods.PodState;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,7 +29,7 @@ record PodGroups(int ready, Set<String> unready, Set<String> missing, Set<String
     /** A Pod that turned unready so soon after its start was never ready. */
     private static final Duration INITIAL_READINESS = Duration.ofSeconds(30);
 
-    static PodGroups of(List<Pod> pods, Map<String, Sample> metrics, boolean ofCpu, Instant now) {
+    static PodGroups of(List<Pod> pods, Map<String, PodMetric> metrics, boolean ofCpu, Instant now) {
         var unready = new HashSet<String>();
         var missing = new HashSet<String>();
         var ignored = new HashSet<String>();
@@ -38,7 +38,7 @@ record PodGroups(int ready, Set<String> unready, Set<String> missing, Set<String
             var name = pod.getMetadata().getName();
             var phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
             var metric = metrics.get(name);
-            if (Owners.terminating(pod) || "Failed".equals(phase)) {
+            if (OwnerReferences.terminating(pod) || "Failed".equals(phase)) {
                 ignored.add(name);
             } else if ("Pending".equals(phase)) {
                 unready.add(name);
@@ -53,10 +53,10 @@ record PodGroups(int ready, Set<String> unready, Set<String> missing, Set<String
         return new PodGroups(ready, unready, missing, ignored);
     }
 
-    private static boolean isWarmingUp(Pod pod, Sample metric, Instant now) {
+    private static boolean isWarmingUp(Pod pod, PodMetric metric, Instant now) {
         var condition = PodState.condition(pod, "Ready");
-        var start = Times.parse(pod.getStatus().getStartTime());
-        var changed = condition == null ? null : Times.parse(condition.getLastTransitionTime());
+        var start = ApiTimestamps.parse(pod.getStatus().getStartTime());
+        var changed = condition == null ? null : ApiTimestamps.parse(condition.getLastTransitionTime());
         if (condition == null || start == null) {
             return true;
         }
@@ -68,7 +68,7 @@ record PodGroups(int ready, Set<String> unready, Set<String> missing, Set<String
     }
 
     /** Takes the metrics away that do not count. */
-    void clean(Map<String, Sample> metrics) {
+    void clean(Map<String, PodMetric> metrics) {
         metrics.keySet().removeAll(ignored);
         metrics.keySet().removeAll(unready);
     }

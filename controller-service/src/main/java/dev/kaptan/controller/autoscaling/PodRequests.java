@@ -18,12 +18,11 @@ final class PodRequests {
 
     /**
      * In thousandths by name of the Pod.
-     *
      * @param container that alone counts; null for all of a Pod
-     * @throws MetricFailure for a container without a request
+     * @throws MetricException for a container without a request
      */
     static Map<String, Long> of(List<Pod> pods, String resource, @Nullable String container)
-            throws MetricFailure {
+            throws MetricException {
         var requests = new HashMap<String, Long>();
         for (var pod : pods) {
             long sum = 0;
@@ -44,15 +43,15 @@ final class PodRequests {
                         .filter(each -> "Always".equals(each.getRestartPolicy())));
     }
 
-    private static long of(Pod pod, Container container, String resource) throws MetricFailure {
+    private static long of(Pod pod, Container container, String resource) throws MetricException {
         var resources = container.getResources();
         Map<String, Quantity> requests = resources == null ? null : resources.getRequests();
         var request = requests == null ? null : requests.get(resource);
         if (request == null) {
-            throw new MetricFailure(
+            throw new MetricException(
                     "missing request for %s in container %s of Pod %s"
                             .formatted(resource, container.getName(), pod.getMetadata().getName()));
         }
-        return Amounts.milli(request);
+        return MilliQuantities.milli(request);
     }
 }

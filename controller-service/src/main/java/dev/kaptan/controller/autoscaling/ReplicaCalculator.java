@@ -16,21 +16,21 @@ import java.util.function.ToLongFunction;
  * How many replicas bring a metric to its target: upstream's {@code ReplicaCalculator}. Pods that
  * say nothing count so that they damp a change and never turn its direction. Pure.
  */
-record ReplicaCalculator(Target target, Tolerance tolerance, Instant now) {
+record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant now) {
 
     private static final int PERCENT = 100;
 
     /** The part of a target that is used, with what the status shows of it. */
     private record Usage(double ratio, long average, int utilization) {}
 
-    private interface Measure {
-        Usage of(Map<String, Sample> metrics) throws MetricFailure;
+    private interface UsageFunction {
+        Usage of(Map<String, PodMetric> metrics) throws MetricException;
     }
 
     /** By the utilisation of requests; a whole number of percents, as upstream cuts it first. */
-    Recommendation byUtilization(
-            Map<String, Sample> metrics, int percent, String resource, @Nullable String container)
-            throws MetricFailure {
+    ReplicaRecommendation byUtilization(
+            Map<String, PodMetric> metrics, int percent, String resource, @Nullable String container)
+            throws MetricException {
         var left = new HashMap<>(metrics);
         var groups = groups(left, resource.equals("cpu"));
         var requests = PodRequests.of(target.pods(), resource, container);
@@ -42,8 +42,8 @@ record ReplicaCalculator(Target target, Tolerance tolerance, Instant now) {
     }
 
     private static Usage utilization(
-            Map<String, Sample> metrics, Map<String, Long> requests, int percent)
-            throws MetricFailure {
+            Map<String, PodMetric> metrics, Map<String, Long> requests, int percent)
+            throws MetricException {
         long used = 0;
         long requested = 0;
         int known = 0;
@@ -56,52 +56,52 @@ record ReplicaCalculator(Target target, Tolerance tolerance, Instant now) {
             }
         }
         if (requested == 0) {
-            throw new MetricFailure("no metrics returned matched known pods");
+            throw new MetricException("no metrics returned matched known pods");
         }
         int utilization = (int) (used * PERCENT / requested);
         return new Usage((double) utilization / percent, used / known, utilization);
     }
 
     /** By the average of a value over Pods. */
-    Recommendation byAverage(Map<String, Sample> metrics, long wanted, boolean ofCpu)
-            throws MetricFailure {
+    ReplicaRecommendation byAverage(Map<String, PodMetric> metrics, long wanted, boolean ofCpu)
+            throws MetricException {
         var left = new HashMap<>(metrics);
         var groups = groups(left, ofCpu);
         return balanced(left, groups, counted -> average(counted, wanted), pod -> wanted);
     }
 
-    private static Usage average(Map<String, Sample> metrics, long wanted) {
-        long sum = metrics.values().stream().mapToLong(Sample::milli).sum();
+    private static Usage average(Map<String, PodMetric> metrics, long wanted) {
+        long sum = metrics.values().stream().mapToLong(PodMetric::milli).sum();
         long average = sum / metrics.size();
         return new Usage((double) average / wanted, average, 0);
     }
 
-    private PodGroups groups(Map<String, Sample> metrics, boolean ofCpu) throws MetricFailure {
+    private PodGroups groups(Map<String, PodMetric> metrics, boolean ofCpu) throws MetricException {
         requirePods();
         var groups = PodGroups.of(target.pods(), metrics, ofCpu, now);
         groups.clean(metrics);
         if (metrics.isEmpty()) {
-            throw new MetricFailure(
+            throw new MetricException(
                     "did not receive metrics for targeted pods (pods might be unready)");
         }
         return groups;
     }
 
-    private void requirePods() throws MetricFailure {
+    private void requirePods() throws MetricException {
         if (target.pods().isEmpty()) {
-            throw new MetricFailure("no pods returned by selector while calculating replica count");
+            throw new MetricException("no pods returned by selector while calculating replica count");
         }
     }
 
     /**
      * @param high what a Pod without a metric is taken to use on the way down
      */
-    private Recommendation balanced(
-            Map<String, Sample> metrics,
+    private ReplicaRecommendation balanced(
+            Map<String, PodMetric> metrics,
             PodGroups groups,
-            Measure measure,
+            UsageFunction measure,
             ToLongFunction<String> high)
-            throws MetricFailure {
+            throws MetricException {
         var first = measure.of(metrics);
         boolean up = first.ratio() > 1;
         boolean unreadyCount = up && !groups.unready().isEmpty();
@@ -130,29 +130,29 @@ record ReplicaCalculator(Target target, Tolerance tolerance, Instant now) {
     }
 
     private static void assume(
-            Map<String, Sample> metrics, Set<String> pods, ToLongFunction<String> milli) {
-        pods.forEach(pod -> metrics.put(pod, Sample.assumed(milli.applyAsLong(pod))));
+            Map<String, PodMetric> metrics, Set<String> pods, ToLongFunction<String> milli) {
+        pods.forEach(pod -> metrics.put(pod, PodMetric.assumed(milli.applyAsLong(pod))));
     }
 
-    private Recommendation stay(Usage usage) {
+    private ReplicaRecommendation stay(Usage usage) {
         return of(target.replicas(), usage);
     }
 
-    private static Recommendation of(int replicas, Usage usage) {
-        return new Recommendation(replicas, usage.average(), usage.utilization());
+    private static ReplicaRecommendation of(int replicas, Usage usage) {
+        return new ReplicaRecommendation(replicas, usage.average(), usage.utilization());
     }
 
     /** By a value that ready Pods share out among themselves. */
-    Recommendation byValue(long usage, long wanted) throws MetricFailure {
+    ReplicaRecommendation byValue(long usage, long wanted) throws MetricException {
         double ratio = (double) usage / wanted;
         if (target.replicas() == 0) {
-            return new Recommendation(ceil(ratio), usage, 0);
+            return new ReplicaRecommendation(ceil(ratio), usage, 0);
         }
         if (tolerance.covers(ratio)) {
-            return new Recommendation(target.replicas(), usage, 0);
+            return new ReplicaRecommendation(target.replicas(), usage, 0);
         }
         requirePods();
-        return new Recommendation(ceil(ratio * readyPods()), usage, 0);
+        return new ReplicaRecommendation(ceil(ratio * readyPods()), usage, 0);
     }
 
     private long readyPods() {
@@ -164,12 +164,12 @@ record ReplicaCalculator(Target target, Tolerance tolerance, Instant now) {
     }
 
     /** By a value of which each Pod should have a part. */
-    Recommendation byShare(long usage, long share) {
+    ReplicaRecommendation byShare(long usage, long share) {
         int present = target.present();
         double ratio = usage / ((double) share * present);
         int replicas = tolerance.covers(ratio) ? present : ceil((double) usage / share);
         long each = present == 0 ? 0 : (long) Math.ceil((double) usage / present);
-        return new Recommendation(replicas, each, 0);
+        return new ReplicaRecommendation(replicas, each, 0);
     }
 
     private static int ceil(double replicas) {

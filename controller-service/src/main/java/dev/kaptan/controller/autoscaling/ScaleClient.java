@@ -8,9 +8,9 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReferenc
 /** Reads and writes {@code /scale} of any workload. */
 final class ScaleClient {
     private final DynamicClient client;
-    private final ServedResources kinds;
+    private final RestMapper kinds;
 
-    ScaleClient(DynamicClient client, ServedResources kinds) {
+    ScaleClient(DynamicClient client, RestMapper kinds) {
         this.client = client;
         this.kinds = kinds;
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * What an autoscaler remembers: its recommendations and its changes. Both are forgotten when no
  * window reaches back to them.
  */
-record ScalingHistory(List<Moment> recommendations, List<Moment> changes) {
+record ScalingHistory(List<TimestampedReplicas> recommendations, List<TimestampedReplicas> changes) {
 
     /** The longest window and the longest period that the API allows. */
     private static final Duration LONGEST = Duration.ofHours(1);
@@ -18,7 +18,7 @@ record ScalingHistory(List<Moment> recommendations, List<Moment> changes) {
     /**
      * @param replicas recommended, or by how many the size changed
      */
-    record Moment(Instant at, int replicas) {}
+    record TimestampedReplicas(Instant at, int replicas) {}
 
     ScalingHistory {
         recommendations = List.copyOf(recommendations);
@@ -27,7 +27,7 @@ record ScalingHistory(List<Moment> recommendations, List<Moment> changes) {
 
     /** Of an autoscaler that begins: the present size is its first recommendation. */
     static ScalingHistory begin(int replicas, Instant now) {
-        return new ScalingHistory(List.of(new Moment(now, replicas)), List.of());
+        return new ScalingHistory(List.of(new TimestampedReplicas(now, replicas)), List.of());
     }
 
     ScalingHistory recommended(int replicas, Instant now) {
@@ -38,10 +38,10 @@ record ScalingHistory(List<Moment> recommendations, List<Moment> changes) {
         return new ScalingHistory(recommendations, with(changes, by, now));
     }
 
-    private static List<Moment> with(List<Moment> moments, int replicas, Instant now) {
-        var kept = new ArrayList<Moment>();
+    private static List<TimestampedReplicas> with(List<TimestampedReplicas> moments, int replicas, Instant now) {
+        var kept = new ArrayList<TimestampedReplicas>();
         moments.stream().filter(each -> !each.at().isBefore(now.minus(LONGEST))).forEach(kept::add);
-        kept.add(new Moment(now, replicas));
+        kept.add(new TimestampedReplicas(now, replicas));
         return kept;
     }
 
@@ -49,14 +49,14 @@ record ScalingHistory(List<Moment> recommendations, List<Moment> changes) {
     Stream<Integer> recommendedAfter(Instant moment) {
         return recommendations.stream()
                 .filter(each -> each.at().isAfter(moment))
-                .map(Moment::replicas);
+                .map(TimestampedReplicas::replicas);
     }
 
     /** By how many the size has changed after a moment. */
     int changeAfter(Instant moment) {
         return changes.stream()
                 .filter(each -> each.at().isAfter(moment))
-                .mapToInt(Moment::replicas)
+                .mapToInt(TimestampedReplicas::replicas)
                 .sum();
     }
 }

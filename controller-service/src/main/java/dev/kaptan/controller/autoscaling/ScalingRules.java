@@ -32,12 +32,12 @@ record ScalingRules(Duration window, String select, List<HPAScalingPolicy> polic
         policies = List.copyOf(policies);
     }
 
-    static Pace of(@Nullable HorizontalPodAutoscalerBehavior behavior) {
+    static ScalingBehavior of(@Nullable HorizontalPodAutoscalerBehavior behavior) {
         return behavior == null
-                ? new Pace.Usual()
-                : new Pace.Ruled(
+                ? new ScalingBehavior.LegacyBehavior()
+                : new ScalingBehavior.ConfiguredBehavior(
                         of(behavior.getScaleUp(), Duration.ZERO, UP),
-                        of(behavior.getScaleDown(), Pace.DOWN_WINDOW, DOWN));
+                        of(behavior.getScaleDown(), ScalingBehavior.DOWN_WINDOW, DOWN));
     }
 
     private static ScalingRules of(
@@ -64,7 +64,7 @@ record ScalingRules(Duration window, String select, List<HPAScalingPolicy> polic
         return (select.equals("Min") ? sizes.max() : sizes.min()).orElse(current);
     }
 
-    private interface Step {
+    private interface PolicyFunction {
         int from(int start, HPAScalingPolicy policy);
     }
 
@@ -81,7 +81,7 @@ record ScalingRules(Duration window, String select, List<HPAScalingPolicy> polic
     }
 
     /** Each policy counts from the size at the beginning of its period. */
-    private IntStream sizes(int current, ScalingHistory history, Instant now, Step step) {
+    private IntStream sizes(int current, ScalingHistory history, Instant now, PolicyFunction step) {
         if (select.equals("Disabled")) {
             return IntStream.empty();
         }

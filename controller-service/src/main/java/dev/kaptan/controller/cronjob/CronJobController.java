@@ -1,15 +1,15 @@
 package dev.kaptan.controller.cronjob;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Index;
+import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.FailureMessage;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.References;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.ObjectReferences;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -36,18 +36,18 @@ public final class CronJobController implements ControlLoop {
     private final Informer<CronJob> cronJobs;
     private final Informer<Job> jobs;
     private final Controller<ObjectKey> controller;
-    private final ClockWatch watch;
+    private final ClockJumpDetector watch;
 
     public CronJobController(ControllerContext shared) {
         var context = shared.of("cronjob-controller");
         this.context = context;
         controller = context.controllers().controller("cronjob", WORKERS, this::reconcile);
         cronJobs = context.informers().of(CronJob.class);
-        jobs = context.informers().of(Job.class).index(Index.byController());
-        cronJobs.handle(Handler.onAny(this::wake));
+        jobs = context.informers().of(Job.class).index(CacheIndex.byController());
+        cronJobs.handle(InformerEventHandler.onAny(this::wake));
         jobs.handle(new JobHandler());
         watch =
-                new ClockWatch(
+                new ClockJumpDetector(
                         context.clock(),
                         context.controllers().delayer(),
                         () -> cronJobs.store().list().forEach(this::wake));
@@ -69,12 +69,12 @@ public final class CronJobController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         var cronJob = cronJobs.store().get(key);
         if (cronJob == null) {
-            return Outcome.done();
+            return ReconcileResult.done();
         }
-        var plan = CronPlanner.plan(cronJob, jobsOf(cronJob), context.clock().instant());
+        var plan = CronJobPlanner.plan(cronJob, jobsOf(cronJob), context.clock().instant());
         for (var remark : plan.remarks()) {
             if (remark.normal()) {
                 context.events().normal(cronJob, remark.reason(), remark.message());
@@ -92,13 +92,13 @@ public final class CronJobController implements ControlLoop {
                     .resource(new CronJobBuilder(cronJob).withStatus(status).build())
                     .updateStatus();
         }
-        return plan.lookAgain() == null ? Outcome.done() : Outcome.again(plan.lookAgain());
+        return plan.lookAgain() == null ? ReconcileResult.done() : ReconcileResult.again(plan.lookAgain());
     }
 
     /** The mirror may lag behind the Job that was made last; the server knows. */
     private List<Job> jobsOf(CronJob cronJob) {
         var known =
-                new ArrayList<>(jobs.store().by(Index.CONTROLLER, cronJob.getMetadata().getUid()));
+                new ArrayList<>(jobs.store().by(CacheIndex.CONTROLLER, cronJob.getMetadata().getUid()));
         if (cronJob.getStatus() != null) {
             for (var reference : cronJob.getStatus().getActive()) {
                 boolean mirrored =
@@ -136,10 +136,10 @@ public final class CronJobController implements ControlLoop {
 
     /** Makes the Job of a run and notes it in the status. */
     private void begin(CronJob cronJob, Instant run, CronJobStatus status) {
-        var job = create(cronJob, Jobs.make(cronJob, run, CronPlanner.zone(cronJob)));
-        status.setLastScheduleTime(Times.seconds(run));
-        if (job != null && Jobs.end(job) == null) {
-            status.getActive().add(References.toVersion(job));
+        var job = create(cronJob, ScheduledJobs.make(cronJob, run, CronJobPlanner.zone(cronJob)));
+        status.setLastScheduleTime(ApiTimestamps.seconds(run));
+        if (job != null && ScheduledJobs.end(job) == null) {
+            status.getActive().add(ObjectReferences.toVersion(job));
         }
     }
 
@@ -156,7 +156,7 @@ public final class CronJobController implements ControlLoop {
         } catch (KubernetesClientException refused) {
             if (refused.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 var existing = read(cronJob, job.getMetadata().getName());
-                return existing != null && Owners.controls(cronJob, existing) ? existing : null;
+                return existing != null && OwnerReferences.controls(cronJob, existing) ? existing : null;
             }
             context.events()
                     .warning(
@@ -168,7 +168,7 @@ public final class CronJobController implements ControlLoop {
     }
 
     /** Only the beginning and the end of a Job matter here. */
-    private final class JobHandler implements Handler<Job> {
+    private final class JobHandler implements InformerEventHandler<Job> {
         @Override
         public void added(Job job) {
             wakeOwner(job);
@@ -176,7 +176,7 @@ public final class CronJobController implements ControlLoop {
 
         @Override
         public void updated(Job before, Job after) {
-            if (!Objects.equals(Jobs.end(before), Jobs.end(after))) {
+            if (!Objects.equals(ScheduledJobs.end(before), ScheduledJobs.end(after))) {
                 wakeOwner(after);
             }
         }
@@ -187,7 +187,7 @@ public final class CronJobController implements ControlLoop {
         }
 
         private void wakeOwner(Job job) {
-            var owner = Owners.controllerOf(job);
+            var owner = OwnerReferences.controllerOf(job);
             if (owner != null && owner.getKind().equals("CronJob")) {
                 controller
                         .queue()

@@ -1,20 +1,20 @@
 package dev.kaptan.controller.daemonset;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Selectors;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.ownership.OwnedPods;
-import dev.kaptan.controller.ownership.Written;
-import dev.kaptan.controller.pods.FailedPods;
+import dev.kaptan.controller.ownership.PodWriteResult;
+import dev.kaptan.controller.pods.FailedPodBackoff;
 import dev.kaptan.controller.pods.PodState;
-import dev.kaptan.controller.revisions.RevisionHistory;
-import dev.kaptan.controller.revisions.Revisions;
+import dev.kaptan.controller.revisions.ControllerRevisionHistory;
+import dev.kaptan.controller.revisions.ControllerRevisions;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -41,8 +41,8 @@ public final class DaemonSetController implements ControlLoop {
     private final Informer<DaemonSet> sets;
     private final Informer<Node> nodes;
     private final OwnedPods<DaemonSet> pods;
-    private final RevisionHistory history;
-    private final FailedPods failed = new FailedPods();
+    private final ControllerRevisionHistory history;
+    private final FailedPodBackoff failed = new FailedPodBackoff();
     private final Controller<ObjectKey> controller;
 
     public DaemonSetController(ControllerContext shared) {
@@ -51,13 +51,13 @@ public final class DaemonSetController implements ControlLoop {
         controller = context.controllers().controller("daemonset", WORKERS, this::reconcile);
         sets = context.informers().of(DaemonSet.class);
         nodes = context.informers().of(Node.class);
-        history = new RevisionHistory(context);
+        history = new ControllerRevisionHistory(context);
         pods =
                 new OwnedPods<>(
                         context,
-                        OwnedPods.Custom.usual(DaemonSet.class, set -> set.getSpec().getSelector()),
+                        OwnedPods.OwnerKind.usual(DaemonSet.class, set -> set.getSpec().getSelector()),
                         controller.queue());
-        sets.handle(Handler.onAny(set -> controller.queue().add(ObjectKey.of(set))));
+        sets.handle(InformerEventHandler.onAny(set -> controller.queue().add(ObjectKey.of(set))));
         nodes.handle(new NodeHandler());
     }
 
@@ -71,23 +71,23 @@ public final class DaemonSetController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) throws InterruptedException {
+    private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
         var set = sets.store().get(key);
         if (set == null) {
             pods.forget(key);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
-        if (Owners.terminating(set)) {
-            return Outcome.done(); // it must not replace the revision that it leaves behind
+        if (OwnerReferences.terminating(set)) {
+            return ReconcileResult.done(); // it must not replace the revision that it leaves behind
         }
-        if (Selectors.isEmpty(set.getSpec().getSelector())) {
+        if (LabelSelectors.isEmpty(set.getSpec().getSelector())) {
             context.events()
                     .warning(
                             set,
                             "SelectingAll",
                             "This daemon set is selecting all pods. A non-empty selector is"
                                     + " required.");
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         boolean settled = pods.settled(key);
         var owned = pods.claim(set);
@@ -95,13 +95,13 @@ public final class DaemonSetController implements ControlLoop {
         var collisions = set.getStatus() == null ? null : set.getStatus().getCollisionCount();
         var newest = history.newest(set, set.getSpec().getTemplate(), known, collisions);
         var state =
-                DaemonState.of(
+                DaemonSetSnapshot.of(
                         set,
                         List.copyOf(nodes.store().list()),
                         owned,
                         hash(newest.revision()),
                         context.clock().instant());
-        var attempt = settled ? carryOut(state) : new Attempt(Written.nothing(), null);
+        var attempt = settled ? carryOut(state) : new SyncResult(PodWriteResult.nothing(), null);
         report(state, newest.collisions());
         truncate(set, known, owned, newest.revision());
         if (attempt.written.failure() != null) {
@@ -111,19 +111,19 @@ public final class DaemonSetController implements ControlLoop {
                 shortest(
                         attempt.left,
                         PodState.untilAvailable(owned, state.minReadySeconds(), state.now()));
-        return wait == null ? Outcome.done() : Outcome.again(wait);
+        return wait == null ? ReconcileResult.done() : ReconcileResult.again(wait);
     }
 
     private static String hash(ControllerRevision revision) {
         return Objects.requireNonNullElse(
-                revision.getMetadata().getLabels().get(Revisions.HASH), "");
+                revision.getMetadata().getLabels().get(ControllerRevisions.HASH), "");
     }
 
-    private record Attempt(Written written, @Nullable Duration left) {}
+    private record SyncResult(PodWriteResult written, @Nullable Duration left) {}
 
-    private Attempt carryOut(DaemonState state) throws InterruptedException {
+    private SyncResult carryOut(DaemonSetSnapshot state) throws InterruptedException {
         var set = state.set();
-        var plan = DaemonPlanner.plan(state);
+        var plan = DaemonSetPlanner.plan(state);
         Duration wait = null;
         var delete = new ArrayList<Pod>();
         for (var pod : plan.delete()) {
@@ -135,18 +135,18 @@ public final class DaemonSetController implements ControlLoop {
             }
         }
         if (!delete.isEmpty()) {
-            return new Attempt(pods.writer().delete(set, delete), wait);
+            return new SyncResult(pods.writer().delete(set, delete), wait);
         }
         var create =
                 plan.createOn().stream()
                         .limit(BURST)
-                        .map(node -> DaemonPod.make(set, node, state.hash()))
+                        .map(node -> DaemonPodFactory.make(set, node, state.hash()))
                         .toList();
-        return new Attempt(pods.writer().create(set, create), wait);
+        return new SyncResult(pods.writer().create(set, create), wait);
     }
 
-    private Duration mourn(DaemonState state, Pod pod) {
-        var left = failed.left(state.set(), String.valueOf(DaemonPod.nodeOf(pod)), state.now());
+    private Duration mourn(DaemonSetSnapshot state, Pod pod) {
+        var left = failed.left(state.set(), String.valueOf(DaemonPodFactory.nodeOf(pod)), state.now());
         if (left.isZero()) {
             boolean succeeded = PodState.phase(pod).equals("Succeeded");
             context.events()
@@ -158,7 +158,7 @@ public final class DaemonSetController implements ControlLoop {
                                             succeeded ? "succeeded" : "failed",
                                             pod.getMetadata().getNamespace(),
                                             pod.getMetadata().getName(),
-                                            DaemonPod.nodeOf(pod),
+                                            DaemonPodFactory.nodeOf(pod),
                                             succeeded ? "delete" : "kill"));
         }
         return left;
@@ -171,8 +171,8 @@ public final class DaemonSetController implements ControlLoop {
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    private void report(DaemonState state, int collisions) {
-        var status = DaemonStatus.of(state, collisions);
+    private void report(DaemonSetSnapshot state, int collisions) {
+        var status = DaemonSetStatusCalculator.of(state, collisions);
         if (!status.equals(state.set().getStatus())) {
             context.client()
                     .resource(new DaemonSetBuilder(state.set()).withStatus(status).build())
@@ -187,7 +187,7 @@ public final class DaemonSetController implements ControlLoop {
             ControllerRevision newest) {
         var hashes =
                 owned.stream()
-                        .map(pod -> pod.getMetadata().getLabels().get(DaemonPod.HASH))
+                        .map(pod -> pod.getMetadata().getLabels().get(DaemonPodFactory.HASH))
                         .collect(Collectors.toSet());
         var live =
                 known.stream()
@@ -200,7 +200,7 @@ public final class DaemonSetController implements ControlLoop {
     }
 
     /** Heartbeats change a Node all the time; what DaemonSets look at changes rarely. */
-    private final class NodeHandler implements Handler<Node> {
+    private final class NodeHandler implements InformerEventHandler<Node> {
         @Override
         public void added(Node node) {
             wakeAll();

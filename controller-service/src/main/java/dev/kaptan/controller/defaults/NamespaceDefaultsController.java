@@ -1,12 +1,12 @@
 package dev.kaptan.controller.defaults;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.cache.Resource;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -58,11 +58,11 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
         controller = context.controllers().controller(name, WORKERS, this::reconcile);
         namespaces = context.informers().of(Namespace.class);
         // The selector keeps the mirror to one object a namespace.
-        pieces = context.informers().of(Resource.of(type, "metadata.name=" + defaults.name()));
+        pieces = context.informers().of(WatchedResource.of(type, "metadata.name=" + defaults.name()));
         namespaces.handle(
-                Handler.onAny(each -> controller.queue().add(each.getMetadata().getName())));
+                InformerEventHandler.onAny(each -> controller.queue().add(each.getMetadata().getName())));
         pieces.handle(
-                Handler.onAny(each -> controller.queue().add(each.getMetadata().getNamespace())));
+                InformerEventHandler.onAny(each -> controller.queue().add(each.getMetadata().getNamespace())));
     }
 
     @Override
@@ -75,10 +75,10 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
         controller.close();
     }
 
-    private Outcome reconcile(String namespace) {
+    private ReconcileResult reconcile(String namespace) {
         var home = namespaces.store().get(new ObjectKey(null, namespace));
-        if (home == null || Owners.terminating(home)) {
-            return Outcome.done();
+        if (home == null || OwnerReferences.terminating(home)) {
+            return ReconcileResult.done();
         }
         var present = pieces.store().get(namespace, defaults.name());
         var wanted = defaults.in(namespace, present);
@@ -87,7 +87,7 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
         } else if (!wanted.equals(present)) {
             client.resource(wanted).update();
         }
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
     private void create(T piece) {

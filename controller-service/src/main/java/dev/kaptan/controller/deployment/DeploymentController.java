@@ -1,16 +1,16 @@
 package dev.kaptan.controller.deployment;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Index;
+import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Selectors;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.ownership.Claimer;
+import dev.kaptan.controller.ownership.ControllerRefManager;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -26,7 +26,7 @@ public final class DeploymentController implements ControlLoop {
     private final Informer<Deployment> deployments;
     private final Informer<ReplicaSet> sets;
     private final Informer<Pod> pods;
-    private final Claimer<ReplicaSet> claimer;
+    private final ControllerRefManager<ReplicaSet> claimer;
     private final Controller<ObjectKey> controller;
 
     public DeploymentController(ControllerContext shared) {
@@ -35,11 +35,11 @@ public final class DeploymentController implements ControlLoop {
         controller = context.controllers().controller("deployment", WORKERS, this::reconcile);
         deployments = context.informers().of(Deployment.class);
         sets = context.informers().of(ReplicaSet.class);
-        claimer = new Claimer<>(context.client(), sets);
-        pods = context.informers().of(Pod.class).index(Index.byController());
-        deployments.handle(Handler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        claimer = new ControllerRefManager<>(context.client(), sets);
+        pods = context.informers().of(Pod.class).index(CacheIndex.byController());
+        deployments.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
         sets.handle(new ReplicaSetHandler());
-        pods.handle(Handler.onDeleted(this::podGone));
+        pods.handle(InformerEventHandler.onDeleted(this::podGone));
     }
 
     @Override
@@ -52,36 +52,36 @@ public final class DeploymentController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         var deployment = deployments.store().get(key);
         if (deployment == null) {
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var selector = deployment.getSpec().getSelector();
-        if (Selectors.isEmpty(selector)) {
+        if (LabelSelectors.isEmpty(selector)) {
             context.events()
                     .warning(
                             deployment,
                             "SelectingAll",
                             "This deployment is selecting all pods. A non-empty selector is"
                                     + " required.");
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var owned = claimer.claim(deployment, selector);
-        var rollout = Rollout.of(deployment, owned, podsOf(owned), context.clock().instant());
+        var rollout = DeploymentSnapshot.of(deployment, owned, podsOf(owned), context.clock().instant());
         var plan = DeploymentPlanner.plan(rollout);
-        new StepExecutor(context.client(), context.events(), rollout).carryOut(plan.steps());
-        return plan.lookAgain() == null ? Outcome.done() : Outcome.again(plan.lookAgain());
+        new DeploymentStepExecutor(context.client(), context.events(), rollout).carryOut(plan.steps());
+        return plan.lookAgain() == null ? ReconcileResult.done() : ReconcileResult.again(plan.lookAgain());
     }
 
     private List<Pod> podsOf(List<ReplicaSet> owned) {
         return owned.stream()
                 .flatMap(set ->
-                        pods.store().by(Index.CONTROLLER, set.getMetadata().getUid()).stream())
+                        pods.store().by(CacheIndex.CONTROLLER, set.getMetadata().getUid()).stream())
                 .toList();
     }
 
-    private final class ReplicaSetHandler implements Handler<ReplicaSet> {
+    private final class ReplicaSetHandler implements InformerEventHandler<ReplicaSet> {
         @Override
         public void added(ReplicaSet set) {
             wakeOwner(set);
@@ -100,7 +100,7 @@ public final class DeploymentController implements ControlLoop {
 
         private void wakeOwner(ReplicaSet set) {
             var namespace = set.getMetadata().getNamespace();
-            var owner = Owners.controllerOf(set);
+            var owner = OwnerReferences.controllerOf(set);
             if (owner != null) {
                 if (owner.getKind().equals("Deployment")) {
                     controller.queue().add(new ObjectKey(namespace, owner.getName()));
@@ -108,7 +108,7 @@ public final class DeploymentController implements ControlLoop {
                 return;
             }
             for (var deployment : deployments.store().inNamespace(namespace)) {
-                if (Selectors.matches(
+                if (LabelSelectors.matches(
                         deployment.getSpec().getSelector(), set.getMetadata().getLabels())) {
                     controller.queue().add(ObjectKey.of(deployment));
                 }
@@ -119,12 +119,12 @@ public final class DeploymentController implements ControlLoop {
     /** Only Recreate waits for single Pods, and only for their end. */
     private void podGone(Pod last) {
         var namespace = last.getMetadata().getNamespace();
-        var owner = Owners.controllerOf(last);
+        var owner = OwnerReferences.controllerOf(last);
         if (owner == null || !owner.getKind().equals("ReplicaSet")) {
             return;
         }
         var set = sets.store().get(namespace, owner.getName());
-        var deployment = set == null ? null : Owners.controllerOf(set);
+        var deployment = set == null ? null : OwnerReferences.controllerOf(set);
         if (deployment != null && deployment.getKind().equals("Deployment")) {
             controller.queue().add(new ObjectKey(namespace, deployment.getName()));
         }

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.deployment;
 
-import dev.kaptan.client.meta.Owners;
+import dev.kaptan.client.meta.OwnerReferences;
 
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -17,9 +17,9 @@ import java.util.List;
  * <p>A plan holds what may be done on one snapshot; the changes it causes lead to the next one.
  */
 final class DeploymentPlanner {
-    private final Rollout rollout;
+    private final DeploymentSnapshot rollout;
 
-    private DeploymentPlanner(Rollout rollout) {
+    private DeploymentPlanner(DeploymentSnapshot rollout) {
         this.rollout = rollout;
     }
 
@@ -29,18 +29,18 @@ final class DeploymentPlanner {
      * @param steps in order; empty when the Deployment is as it should be
      * @param lookAgain when the passing of time alone changes the plan, or null
      */
-    record Plan(List<Step> steps, @Nullable Duration lookAgain) {
-        Plan {
+    record DeploymentPlan(List<DeploymentStep> steps, @Nullable Duration lookAgain) {
+        DeploymentPlan {
             steps = List.copyOf(steps);
         }
     }
 
-    static Plan plan(Rollout rollout) {
+    static DeploymentPlan plan(DeploymentSnapshot rollout) {
         return new DeploymentPlanner(rollout).plan();
     }
 
-    private Plan plan() {
-        if (Owners.terminating(rollout.deployment())) {
+    private DeploymentPlan plan() {
+        if (OwnerReferences.terminating(rollout.deployment())) {
             return finish(new ArrayList<>(), false);
         }
         var steps = new ArrayList<>(revise());
@@ -48,85 +48,85 @@ final class DeploymentPlanner {
             steps.addAll(size());
         }
         if (steps.isEmpty() && (rollout.paused() || complete())) {
-            steps.addAll(HistoryCleanup.plan(rollout));
+            steps.addAll(ReplicaSetHistoryCleanup.plan(rollout));
         }
         return finish(steps, true);
     }
 
     /** What the newest revision needs before sizes are looked at. */
-    private List<Step> revise() {
+    private List<DeploymentStep> revise() {
         var newest = rollout.newest();
         if (newest != null) {
-            var refreshed = Revision.refresh(rollout, newest);
-            return refreshed == null ? List.of() : List.of(new Step.Update(refreshed));
+            var refreshed = NewReplicaSets.refresh(rollout, newest);
+            return refreshed == null ? List.of() : List.of(new DeploymentStep.Update(refreshed));
         }
         // Recreate makes the new revision itself, when the last old Pod is gone.
-        return rollout.paused() || !Bounds.isRolling(rollout.deployment().getSpec())
+        return rollout.paused() || !RolloutBounds.isRolling(rollout.deployment().getSpec())
                 ? List.of()
                 : List.of(
-                        new Step.Create(
-                                Revision.create(rollout, new Sizes(rollout).newestAllowed())));
+                        new DeploymentStep.Create(
+                                NewReplicaSets.create(rollout, new ReplicaSetScaler(rollout).newestAllowed())));
     }
 
-    private List<Step> size() {
-        if (rollout.paused() || Scaling.due(rollout)) {
-            return new Scaling(rollout).plan();
+    private List<DeploymentStep> size() {
+        if (rollout.paused() || ProportionalScaling.due(rollout)) {
+            return new ProportionalScaling(rollout).plan();
         }
         var newest = rollout.newest();
-        return newest != null && Bounds.isRolling(rollout.deployment().getSpec())
-                ? new RollingUpdate(rollout, newest).plan()
-                : new Recreate(rollout).plan();
+        return newest != null && RolloutBounds.isRolling(rollout.deployment().getSpec())
+                ? new RollingUpdateStrategy(rollout, newest).plan()
+                : new RecreateStrategy(rollout).plan();
     }
 
     private boolean complete() {
-        return Progress.complete(rollout, StatusPlanner.counts(rollout));
+        return RolloutProgress.complete(rollout, DeploymentStatusCalculator.counts(rollout));
     }
 
     /** Adds the revision and the status, which tell of what is, not of what the steps will do. */
-    private Plan finish(List<Step> steps, boolean conditions) {
-        var before = StatusPlanner.before(rollout);
-        var after = StatusPlanner.counts(rollout);
-        var progress = new Progress(rollout, before, after);
+    private DeploymentPlan finish(List<DeploymentStep> steps, boolean conditions) {
+        var before = DeploymentStatusCalculator.before(rollout);
+        var after = DeploymentStatusCalculator.counts(rollout);
+        var progress = new RolloutProgress(rollout, before, after);
         if (conditions) {
-            Announcements.add(rollout, after, steps);
+            RolloutTransitionConditions.add(rollout, after, steps);
             if (!rollout.paused()) {
                 progress.describe();
             }
         }
         addRevision(steps);
-        if (StatusPlanner.differ(before, after)) {
-            steps.add(new Step.SetStatus(after));
+        if (DeploymentStatusCalculator.differ(before, after)) {
+            steps.add(new DeploymentStep.SetStatus(after));
         }
-        return new Plan(steps, conditions && !rollout.paused() ? progress.untilTimeout() : null);
+        return new DeploymentPlan(steps, conditions && !rollout.paused() ? progress.untilTimeout() : null);
     }
 
-    private void addRevision(List<Step> steps) {
+    private void addRevision(List<DeploymentStep> steps) {
         var revision = revisionAfter(steps);
         if (revision != null
                 && !revision.equals(
-                        Annotations.of(rollout.deployment()).get(Annotations.REVISION))) {
-            steps.add(new Step.SetRevision(revision));
+                        DeploymentAnnotations.of(rollout.deployment()).get(DeploymentAnnotations.REVISION))) {
+            steps.add(new DeploymentStep.SetRevision(revision));
         }
     }
 
-    private @Nullable String revisionAfter(List<Step> steps) {
+    private @Nullable String revisionAfter(List<DeploymentStep> steps) {
         for (var step : steps) {
-            if (step instanceof Step.Create(ReplicaSet set)) {
-                return Annotations.of(set).get(Annotations.REVISION);
+            if (step instanceof DeploymentStep.Create(ReplicaSet set)) {
+                return DeploymentAnnotations.of(set).get(DeploymentAnnotations.REVISION);
             }
         }
         var newest = rollout.newest();
         if (newest == null) {
             return null;
         }
-        var refreshed = Revision.refresh(rollout, newest);
-        return Annotations.of(refreshed == null ? newest : refreshed).get(Annotations.REVISION);
+        var refreshed = NewReplicaSets.refresh(rollout, newest);
+        return DeploymentAnnotations.of(refreshed == null ? newest : refreshed).get(DeploymentAnnotations.REVISION);
     }
 
     /** The status that counts a collision of names, so that the next hash differs. */
-    static DeploymentStatus collided(Rollout rollout) {
-        var status = StatusPlanner.counts(rollout);
-        status.setCollisionCount(StatusConditions.count(status.getCollisionCount()) + 1);
+    static DeploymentStatus collided(DeploymentSnapshot rollout) {
+        var status = DeploymentStatusCalculator.counts(rollout);
+        status.setCollisionCount(DeploymentConditions.count(status.getCollisionCount()) + 1);
         return status;
     }
 }

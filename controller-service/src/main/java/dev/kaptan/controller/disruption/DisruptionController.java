@@ -1,12 +1,12 @@
 package dev.kaptan.controller.disruption;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Selectors;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.pods.PodState;
@@ -24,7 +24,7 @@ public final class DisruptionController implements ControlLoop {
     private final ControllerContext context;
     private final Informer<PodDisruptionBudget> budgets;
     private final Informer<Pod> pods;
-    private final Scales scales;
+    private final ScaleFinder scales;
     private final Controller<ObjectKey> controller;
 
     public DisruptionController(ControllerContext shared) {
@@ -33,8 +33,8 @@ public final class DisruptionController implements ControlLoop {
         controller = context.controllers().controller("disruption", WORKERS, this::reconcile);
         budgets = context.informers().of(PodDisruptionBudget.class);
         pods = context.informers().of(Pod.class);
-        scales = new ApiScales(context);
-        budgets.handle(Handler.onAny(budget -> controller.queue().add(ObjectKey.of(budget))));
+        scales = new ApiScaleFinder(context);
+        budgets.handle(InformerEventHandler.onAny(budget -> controller.queue().add(ObjectKey.of(budget))));
         pods.handle(new PodHandler());
     }
 
@@ -48,16 +48,16 @@ public final class DisruptionController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         var budget = budgets.store().get(key);
         if (budget == null) {
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var selected =
                 pods.store().inNamespace(key.requiredNamespace()).stream()
                         .filter(pod -> selects(budget, pod))
                         .toList();
-        var result = Budget.compute(budget, selected, scales, context.clock().instant());
+        var result = PdbStatusCalculator.compute(budget, selected, scales, context.clock().instant());
         if (!result.status().equals(budget.getStatus())) {
             context.client()
                     .resource(
@@ -67,10 +67,10 @@ public final class DisruptionController implements ControlLoop {
                     .updateStatus();
             result.remarks().forEach(remark -> record(budget, remark));
         }
-        return result.lookAgain() == null ? Outcome.done() : Outcome.again(result.lookAgain());
+        return result.lookAgain() == null ? ReconcileResult.done() : ReconcileResult.again(result.lookAgain());
     }
 
-    private void record(PodDisruptionBudget budget, Budget.Remark remark) {
+    private void record(PodDisruptionBudget budget, PdbStatusCalculator.PlannedEvent remark) {
         var about = remark.pod() == null ? budget : remark.pod();
         if (remark.normal()) {
             context.events().normal(about, remark.reason(), remark.message());
@@ -81,11 +81,11 @@ public final class DisruptionController implements ControlLoop {
 
     private static boolean selects(PodDisruptionBudget budget, Pod pod) {
         var spec = budget.getSpec();
-        return spec != null && Selectors.matches(spec.getSelector(), pod.getMetadata().getLabels());
+        return spec != null && LabelSelectors.matches(spec.getSelector(), pod.getMetadata().getLabels());
     }
 
     /** Of a Pod's many changes only a few matter to a budget. */
-    private final class PodHandler implements Handler<Pod> {
+    private final class PodHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {
             wake(pod);
@@ -101,7 +101,7 @@ public final class DisruptionController implements ControlLoop {
             }
             if (relabelled
                     || PodState.ready(before) != PodState.ready(after)
-                    || Owners.terminating(before) != Owners.terminating(after)) {
+                    || OwnerReferences.terminating(before) != OwnerReferences.terminating(after)) {
                 wake(after);
             }
         }

@@ -1,14 +1,14 @@
 package dev.kaptan.controller.disruption;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.pods.DisruptionTarget;
+import dev.kaptan.controller.pods.DisruptionTargetCondition;
 import dev.kaptan.controller.pods.PodState;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -35,7 +35,7 @@ public final class StaleDisruptionController implements ControlLoop {
         context = shared.of("disruption-controller", "controllermanager");
         controller = context.controllers().controller("stale_pod_disruption", 1, this::reconcile);
         pods = context.informers().of(Pod.class);
-        pods.handle(Handler.onAny(this::changed));
+        pods.handle(InformerEventHandler.onAny(this::changed));
     }
 
     @Override
@@ -54,24 +54,24 @@ public final class StaleDisruptionController implements ControlLoop {
         }
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         var pod = pods.store().get(key);
         var condition = pod == null ? null : announced(pod);
         if (pod == null || condition == null) {
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var now = context.clock().instant();
-        var since = Times.parse(condition.getLastTransitionTime());
+        var since = ApiTimestamps.parse(condition.getLastTransitionTime());
         if (since != null && now.isBefore(since.plus(STALE_AFTER))) {
-            return Outcome.again(Duration.between(now, since.plus(STALE_AFTER)));
+            return ReconcileResult.again(Duration.between(now, since.plus(STALE_AFTER)));
         }
-        DisruptionTarget.reset(context.client(), pod, Times.seconds(now));
-        return Outcome.done();
+        DisruptionTargetCondition.reset(context.client(), pod, ApiTimestamps.seconds(now));
+        return ReconcileResult.done();
     }
 
     /** The condition of a Pod that goes on. A node ends Pods without deleting them. */
     private static @Nullable PodCondition announced(Pod pod) {
-        var condition = PodState.condition(pod, DisruptionTarget.TYPE);
+        var condition = PodState.condition(pod, DisruptionTargetCondition.TYPE);
         return condition != null
                         && "True".equals(condition.getStatus())
                         && !"TerminationByKubelet".equals(condition.getReason())

@@ -41,7 +41,7 @@ record DiscoveryDocument(String kind, List<Group> items) {
      *     version
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Version(String version, List<Served> resources, @Nullable String freshness) {
+    record Version(String version, List<ResourceEntry> resources, @Nullable String freshness) {
         Version {
             resources = listed(resources);
         }
@@ -52,8 +52,8 @@ record DiscoveryDocument(String kind, List<Group> items) {
     }
 
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Served(String resource, ResponseKind responseKind, String scope, List<String> verbs) {
-        Served {
+    record ResourceEntry(String resource, ResponseKind responseKind, String scope, List<String> verbs) {
+        ResourceEntry {
             verbs = listed(verbs);
         }
 

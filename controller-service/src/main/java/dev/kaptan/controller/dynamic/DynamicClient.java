@@ -2,7 +2,7 @@ package dev.kaptan.controller.dynamic;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.patch.MergePatch;
-import dev.kaptan.client.connect.Pager;
+import dev.kaptan.client.connect.ListPager;
 import dev.kaptan.client.connect.PathSegments;
 
 import io.fabric8.kubernetes.api.model.ListOptions;
@@ -55,7 +55,7 @@ public final class DynamicClient {
 
     /** The metadata of all objects of a list, whose path may have a query. */
     public List<PartialObjectMetadata> list(String path) throws InterruptedException {
-        return Pager.list(
+        return ListPager.list(
                 options -> read(withPage(path, options), LIST, PartialObjectMetadataList.class));
     }
 

@@ -1,16 +1,16 @@
 package dev.kaptan.controller.endpoints;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Selectors;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.services.ServiceTraits;
-import dev.kaptan.controller.services.ServiceTriggers;
+import dev.kaptan.controller.services.ServiceEndpointRules;
+import dev.kaptan.controller.services.ServicePodHandler;
 
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.EndpointsBuilder;
@@ -43,9 +43,9 @@ public final class EndpointsController implements ControlLoop {
         services = context.informers().of(Service.class);
         pods = context.informers().of(Pod.class);
         endpoints = context.informers().of(Endpoints.class);
-        services.handle(Handler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
-        pods.handle(new ServiceTriggers(services.store(), controller.queue()));
-        endpoints.handle(Handler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        services.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        pods.handle(new ServicePodHandler(services.store(), controller.queue()));
+        endpoints.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
     }
 
     @Override
@@ -58,20 +58,20 @@ public final class EndpointsController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         var service = services.store().get(key);
         var present = endpoints.store().get(key);
         if (service == null) {
             if (present != null && managed(present)) {
                 context.client().resource(present).delete();
             }
-            return Outcome.done();
+            return ReconcileResult.done();
         }
-        if (!ServiceTraits.selectsPods(service) || Owners.terminating(service)) {
-            return Outcome.done();
+        if (!ServiceEndpointRules.selectsPods(service) || OwnerReferences.terminating(service)) {
+            return ReconcileResult.done();
         }
         write(present, wanted(service, present));
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
     private static boolean managed(Endpoints endpoints) {
@@ -105,10 +105,10 @@ public final class EndpointsController implements ControlLoop {
         var own = service.getMetadata().getLabels();
         var labels = new HashMap<String, String>(own == null ? Map.of() : own);
         labels.put(MANAGED_BY, MANAGER);
-        if (ServiceTraits.headless(service)) {
-            labels.put(ServiceTraits.HEADLESS_LABEL, "");
+        if (ServiceEndpointRules.headless(service)) {
+            labels.put(ServiceEndpointRules.HEADLESS_LABEL, "");
         } else {
-            labels.remove(ServiceTraits.HEADLESS_LABEL);
+            labels.remove(ServiceEndpointRules.HEADLESS_LABEL);
         }
         return labels;
     }
@@ -128,7 +128,7 @@ public final class EndpointsController implements ControlLoop {
     private List<Pod> selected(Service service) {
         var selector = service.getSpec().getSelector();
         return pods.store().inNamespace(service.getMetadata().getNamespace()).stream()
-                .filter(pod -> Selectors.matchesAll(selector, pod.getMetadata().getLabels()))
+                .filter(pod -> LabelSelectors.matchesAll(selector, pod.getMetadata().getLabels()))
                 .toList();
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.endpoints;
 
-import dev.kaptan.client.meta.Owners;
+import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.services.ServiceEndpointRules;
 import dev.kaptan.controller.services.ServicePorts;
-import dev.kaptan.controller.services.ServiceTraits;
 
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.EndpointAddressBuilder;
@@ -51,21 +51,21 @@ final class EndpointsPlanner {
     }
 
     private static boolean publishable(Service service, Pod pod) {
-        return ServiceTraits.address(pod) != null
+        return ServiceEndpointRules.address(pod) != null
                 && !PodState.finished(pod)
-                && (!Owners.terminating(pod) || ServiceTraits.publishesNotReady(service));
+                && (!OwnerReferences.terminating(pod) || ServiceEndpointRules.publishesNotReady(service));
     }
 
     private static boolean usable(Service service, Pod pod) {
-        return ServiceTraits.publishesNotReady(service) || PodState.ready(pod);
+        return ServiceEndpointRules.publishesNotReady(service) || PodState.ready(pod);
     }
 
     private static final class Subset {
-        private final List<ServicePorts.Resolved> ports;
+        private final List<ServicePorts.ResolvedPort> ports;
         private final List<EndpointAddress> ready = new ArrayList<>();
         private final List<EndpointAddress> notReady = new ArrayList<>();
 
-        Subset(List<ServicePorts.Resolved> ports) {
+        Subset(List<ServicePorts.ResolvedPort> ports) {
             this.ports = ports;
         }
 
@@ -75,8 +75,8 @@ final class EndpointsPlanner {
 
         private static EndpointAddress address(Service service, Pod pod) {
             return new EndpointAddressBuilder()
-                    .withIp(Objects.requireNonNull(ServiceTraits.address(pod)))
-                    .withHostname(ServiceTraits.hostname(pod, service))
+                    .withIp(Objects.requireNonNull(ServiceEndpointRules.address(pod)))
+                    .withHostname(ServiceEndpointRules.hostname(pod, service))
                     .withNodeName(pod.getSpec().getNodeName())
                     .withNewTargetRef()
                     .withKind("Pod")
@@ -91,7 +91,7 @@ final class EndpointsPlanner {
             return new EndpointSubset(ready, notReady, ports.stream().map(Subset::port).toList());
         }
 
-        private static EndpointPort port(ServicePorts.Resolved port) {
+        private static EndpointPort port(ServicePorts.ResolvedPort port) {
             return new EndpointPort(
                     port.appProtocol(),
                     port.name().isEmpty() ? null : port.name(),

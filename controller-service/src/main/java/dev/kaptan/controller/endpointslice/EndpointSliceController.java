@@ -1,16 +1,16 @@
 package dev.kaptan.controller.endpointslice;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Selectors;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.services.ServiceTraits;
-import dev.kaptan.controller.services.ServiceTriggers;
+import dev.kaptan.controller.services.ServiceEndpointRules;
+import dev.kaptan.controller.services.ServicePodHandler;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -26,7 +26,7 @@ public final class EndpointSliceController implements ControlLoop {
     private final Informer<Pod> pods;
     private final Informer<Node> nodes;
     private final Controller<ObjectKey> controller;
-    private final ManagedSlices slices;
+    private final ManagedEndpointSlices slices;
 
     public EndpointSliceController(ControllerContext shared) {
         var context = shared.of("endpointslice-controller");
@@ -34,9 +34,9 @@ public final class EndpointSliceController implements ControlLoop {
         services = context.informers().of(Service.class);
         pods = context.informers().of(Pod.class);
         nodes = context.informers().of(Node.class);
-        slices = new ManagedSlices(SliceTemplate.MANAGER, context, controller.queue());
-        services.handle(Handler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
-        pods.handle(new ServiceTriggers(services.store(), controller.queue()));
+        slices = new ManagedEndpointSlices(EndpointSliceTemplate.MANAGER, context, controller.queue());
+        services.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        pods.handle(new ServicePodHandler(services.store(), controller.queue()));
     }
 
     @Override
@@ -49,29 +49,29 @@ public final class EndpointSliceController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         var service = services.store().get(key);
         // The slices of a Service that is gone go with it, by their owner reference.
-        if (service == null || Owners.terminating(service) || !ServiceTraits.selectsPods(service)) {
-            return Outcome.done();
+        if (service == null || OwnerReferences.terminating(service) || !ServiceEndpointRules.selectsPods(service)) {
+            return ReconcileResult.done();
         }
         if (!slices.current(key)) {
-            return Outcome.retry();
+            return ReconcileResult.retry();
         }
         var steps =
-                SlicePlanner.plan(
+                EndpointSlicePlanner.plan(
                         service,
                         selected(service),
                         name -> nodes.store().get(null, name),
                         slices.of(key));
         steps.forEach(slices::carryOut);
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
     private List<Pod> selected(Service service) {
         var selector = service.getSpec().getSelector();
         return pods.store().inNamespace(service.getMetadata().getNamespace()).stream()
-                .filter(pod -> Selectors.matchesAll(selector, pod.getMetadata().getLabels()))
+                .filter(pod -> LabelSelectors.matchesAll(selector, pod.getMetadata().getLabels()))
                 .toList();
     }
 }

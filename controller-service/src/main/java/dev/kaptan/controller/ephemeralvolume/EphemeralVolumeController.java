@@ -1,12 +1,12 @@
 package dev.kaptan.controller.ephemeralvolume;
 
-import dev.kaptan.client.cache.Handler;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.volume.PodClaims;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.volume.PodVolumeClaims;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -30,7 +30,7 @@ public final class EphemeralVolumeController implements ControlLoop {
         controller = context.controllers().controller("ephemeral_volume", 4, this::reconcile);
         pods = context.informers().of(Pod.class).store();
         claims = context.informers().of(PersistentVolumeClaim.class).store();
-        context.informers().of(Pod.class).handle(Handler.onAny(this::podChanged));
+        context.informers().of(Pod.class).handle(InformerEventHandler.onAny(this::podChanged));
     }
 
     private void podChanged(Pod pod) {
@@ -49,25 +49,25 @@ public final class EphemeralVolumeController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         var pod = pods.get(key);
-        if (pod == null || Owners.terminating(pod)) {
-            return Outcome.done();
+        if (pod == null || OwnerReferences.terminating(pod)) {
+            return ReconcileResult.done();
         }
         for (var volume : pod.getSpec().getVolumes()) {
             if (volume.getEphemeral() != null) {
                 ensure(pod, volume);
             }
         }
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
     private void ensure(Pod pod, Volume volume) {
-        var name = Objects.requireNonNull(PodClaims.name(pod, volume));
+        var name = Objects.requireNonNull(PodVolumeClaims.name(pod, volume));
         var present = claims.get(pod.getMetadata().getNamespace(), name);
         if (present == null) {
             var made = context.client().resource(claim(pod, volume, name)).create();
-        } else if (!Owners.controls(pod, present)) {
+        } else if (!OwnerReferences.controls(pod, present)) {
             var why =
                     "PVC %s was not created for pod %s (pod is not owner)"
                             .formatted(ObjectKey.of(present), ObjectKey.of(pod));
@@ -85,7 +85,7 @@ public final class EphemeralVolumeController implements ControlLoop {
                 .withName(name)
                 .withLabels(meta == null ? null : meta.getLabels())
                 .withAnnotations(meta == null ? null : meta.getAnnotations())
-                .withOwnerReferences(Owners.controllerReference(pod))
+                .withOwnerReferences(OwnerReferences.controllerReference(pod))
                 .endMetadata()
                 .withSpec(template.getSpec())
                 .build();

@@ -1,17 +1,17 @@
 package dev.kaptan.controller.gateway;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.gateway.GatewayObjects;
-import dev.kaptan.client.gateway.GatewayPlan;
+import dev.kaptan.client.gateway.GatewayApiInformers;
+import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.client.gateway.GatewayService;
-import dev.kaptan.client.gateway.Problem;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
-import dev.kaptan.controller.definition.BundledKinds;
+import dev.kaptan.client.gateway.ResolvedGateway;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.crd.BundledCrds;
 import dev.kaptan.controller.loop.BuiltInObjects;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
@@ -49,39 +49,39 @@ public final class GatewayController implements ControlLoop {
     private static final Duration FIRST_LISTS = Duration.ofMillis(100);
 
     /** All changes are one piece of work: a route concerns several Gateways, and the reverse. */
-    private enum Work {
+    private enum SyncKey {
         ALL,
         /** Recreates the CRDs and the class after a deletion. */
         RESTORE
     }
 
     /** What is followed once the kinds exist. */
-    private record Watched(Informer<GatewayClass> classes, Informer<Gateway> gateways) {
+    private record GatewayInformers(Informer<GatewayClass> classes, Informer<Gateway> gateways) {
         boolean synced() {
             return classes.synced() && gateways.synced();
         }
     }
 
     private final ControllerContext context;
-    private final BundledKinds definitions;
+    private final BundledCrds definitions;
     private final Informer<Service> services;
-    private final Certificates certificates;
-    private final Controller<Work> controller;
-    private @Nullable Watched watched;
-    private @Nullable GatewayObjects objects;
+    private final GatewayCertificateChecker certificates;
+    private final Controller<SyncKey> controller;
+    private @Nullable GatewayInformers watched;
+    private @Nullable GatewayApiInformers objects;
     private boolean classMade;
 
     public GatewayController(ControllerContext shared) {
         var context = shared.of("kaptan-gateway-controller", "gateway-controller");
         this.context = context;
-        this.definitions = Definitions.of(context.client());
+        this.definitions = GatewayApiCrds.of(context.client());
         this.services = context.informers().of(Service.class);
-        this.certificates = new Certificates(context.informers(), this::wake);
+        this.certificates = new GatewayCertificateChecker(context.informers(), this::wake);
         this.controller =
                 context.controllers()
                         .controller(
-                                "gateway", 1, work -> work == Work.ALL ? reconcile() : restore());
-        definitions.afterDeletion(context.informers(), controller.queue(), Work.RESTORE);
+                                "gateway", 1, work -> work == SyncKey.ALL ? reconcile() : restore());
+        definitions.afterDeletion(context.informers(), controller.queue(), SyncKey.RESTORE);
     }
 
     @Override
@@ -96,49 +96,49 @@ public final class GatewayController implements ControlLoop {
     }
 
     private void wake() {
-        controller.queue().add(Work.ALL);
+        controller.queue().add(SyncKey.ALL);
     }
 
-    private Outcome restore() {
+    private ReconcileResult restore() {
         if (!definitions.ensure()) {
-            return Outcome.retry();
+            return ReconcileResult.retry();
         }
         var known = watched;
         if (known != null && known.synced()) {
             ensureClass(known);
         }
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
-    private Outcome reconcile() {
+    private ReconcileResult reconcile() {
         var known = watched;
         if (known == null) {
             if (!definitions.ensure()) {
-                return Outcome.retry(); // ever more rarely: somebody may have closed a definition
+                return ReconcileResult.retry(); // ever more rarely: somebody may have closed a definition
             }
             known =
-                    new Watched(
+                    new GatewayInformers(
                             context.informers()
                                     .of(GatewayClass.class)
-                                    .handle(Handler.onAny(any -> wake())),
+                                    .handle(InformerEventHandler.onAny(any -> wake())),
                             context.informers()
                                     .of(Gateway.class)
-                                    .handle(Handler.onAny(any -> wake())));
+                                    .handle(InformerEventHandler.onAny(any -> wake())));
             watched = known;
             BuiltInObjects.afterDeletion(
-                    known.classes(), CLASS::equals, controller.queue(), Work.RESTORE);
+                    known.classes(), CLASS::equals, controller.queue(), SyncKey.RESTORE);
         }
         if (!known.synced()) {
-            return Outcome.again(FIRST_LISTS);
+            return ReconcileResult.again(FIRST_LISTS);
         }
         if (!classMade) {
             ensureClass(known);
         }
         boolean written = true;
-        var now = Times.seconds(context.clock().instant());
+        var now = ApiTimestamps.seconds(context.clock().instant());
         for (var each : known.classes().store().list()) {
             if (isOurs(each)) {
-                var status = ClassStatus.of(each, now);
+                var status = GatewayClassStatusCalculator.of(each, now);
                 written &=
                         status.equals(each.getStatus())
                                 || writeStatus(
@@ -147,11 +147,11 @@ public final class GatewayController implements ControlLoop {
         }
         if (objects == null
                 && known.gateways().store().list().stream().noneMatch(each -> isOurs(each))) {
-            return written ? Outcome.done() : Outcome.retry();
+            return written ? ReconcileResult.done() : ReconcileResult.retry();
         }
         var all = objects();
         if (!all.synced()) {
-            return Outcome.again(FIRST_LISTS);
+            return ReconcileResult.again(FIRST_LISTS);
         }
         boolean secure =
                 all.gateways().stream()
@@ -159,14 +159,14 @@ public final class GatewayController implements ControlLoop {
                         .flatMap(each -> each.getSpec().getListeners().stream())
                         .anyMatch(each -> each.getTls() != null);
         if (secure && !certificates.known()) {
-            return Outcome.again(FIRST_LISTS); // or a missing certificate would seem to be there
+            return ReconcileResult.again(FIRST_LISTS); // or a missing certificate would seem to be there
         }
         written &= serve(all, now);
-        return written ? Outcome.done() : Outcome.retry();
+        return written ? ReconcileResult.done() : ReconcileResult.retry();
     }
 
     /** An existing class is never changed. */
-    private void ensureClass(Watched known) {
+    private void ensureClass(GatewayInformers known) {
         if (known.classes().store().get(null, CLASS) == null) {
             var made =
                     context.client()
@@ -196,33 +196,33 @@ public final class GatewayController implements ControlLoop {
                         : known.classes()
                                 .store()
                                 .get(null, gateway.getSpec().getGatewayClassName());
-        return gatewayClass != null && isOurs(gatewayClass) && !Owners.terminating(gateway);
+        return gatewayClass != null && isOurs(gatewayClass) && !OwnerReferences.terminating(gateway);
     }
 
-    private GatewayObjects objects() {
+    private GatewayApiInformers objects() {
         var known = objects;
         if (known == null) {
-            known = new GatewayObjects(context.informers(), context.informers(), this::wake);
+            known = new GatewayApiInformers(context.informers(), context.informers(), this::wake);
             objects = known;
         }
         return known;
     }
 
     /** Whether everything that had to be written is written. */
-    private boolean serve(GatewayObjects all, String now) {
+    private boolean serve(GatewayApiInformers all, String now) {
         var references = all.references();
-        var plans = new HashMap<ObjectKey, GatewayPlan>();
+        var plans = new HashMap<ObjectKey, ResolvedGateway>();
         boolean written = true;
         for (var gateway : all.gateways()) {
             if (isOurs(gateway)) {
-                plans.put(ObjectKey.of(gateway), GatewayPlan.of(gateway, references));
+                plans.put(ObjectKey.of(gateway), ResolvedGateway.of(gateway, references));
             } else {
                 written &= withdraw(gateway);
             }
         }
         var attached = new HashMap<ObjectKey, Map<String, Integer>>();
         for (var route : all.routes()) {
-            var status = RouteStatus.of(route, plans, references, now);
+            var status = RouteStatusUpdate.of(route, plans, references, now);
             status.listeners()
                     .forEach((gateway, names) ->
                             names.forEach(name ->
@@ -230,7 +230,7 @@ public final class GatewayController implements ControlLoop {
                                             .merge(name, 1, Integer::sum)));
             written &= !status.isNews() || write(route, status);
         }
-        var statuses = new GatewayStatuses(certificates::problem, now);
+        var statuses = new GatewayStatusCalculator(certificates::problem, now);
         for (var plan : plans.values()) {
             written &=
                     tell(
@@ -241,25 +241,25 @@ public final class GatewayController implements ControlLoop {
         return written;
     }
 
-    private boolean write(HTTPRoute route, RouteStatus status) {
+    private boolean write(HTTPRoute route, RouteStatusUpdate status) {
         return writeStatus(new HTTPRouteBuilder(route).withStatus(status.toBeWritten()).build());
     }
 
-    private boolean tell(GatewayPlan plan, GatewayStatuses statuses, Map<String, Integer> routes) {
+    private boolean tell(ResolvedGateway plan, GatewayStatusCalculator statuses, Map<String, Integer> routes) {
         var gateway = plan.gateway();
         var key = GatewayService.keyOf(gateway);
         var there = services.store().get(key);
-        boolean foreign = there != null && !Owners.controls(gateway, there);
+        boolean foreign = there != null && !OwnerReferences.controls(gateway, there);
         boolean written = foreign || provide(plan, there);
         var status =
                 statuses.of(
                         plan,
-                        foreign ? null : GatewayAddresses.given(gateway, there),
+                        foreign ? null : GatewayLoadBalancer.given(gateway, there),
                         foreign
-                                ? new Problem(
+                                ? new GatewayProblem(
                                         "NoResources",
                                         "Service %s belongs to somebody else".formatted(key))
-                                : GatewayAddresses.missing(gateway),
+                                : GatewayLoadBalancer.missing(gateway),
                         routes);
         return written
                 & (status.equals(gateway.getStatus())
@@ -267,8 +267,8 @@ public final class GatewayController implements ControlLoop {
     }
 
     /** Makes the Service of a Gateway as it should be. */
-    private boolean provide(GatewayPlan plan, @Nullable Service there) {
-        var wanted = GatewayAddresses.wanted(plan, there);
+    private boolean provide(ResolvedGateway plan, @Nullable Service there) {
+        var wanted = GatewayLoadBalancer.wanted(plan, there);
         if (wanted == null) {
             return withdraw(plan.gateway());
         }
@@ -285,7 +285,7 @@ public final class GatewayController implements ControlLoop {
     private boolean withdraw(Gateway gateway) {
         var there = services.store().get(GatewayService.keyOf(gateway));
         return there == null
-                || !Owners.controls(gateway, there)
+                || !OwnerReferences.controls(gateway, there)
                 || GatewayService.ownerOf(there) == null
                 || attempt(
                         there,

@@ -1,10 +1,10 @@
 package dev.kaptan.controller.ingress;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.BuiltInObjects;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
@@ -53,14 +53,14 @@ public final class IngressController implements ControlLoop {
         this.ingresses = context.informers().of(Ingress.class);
         this.services = context.informers().of(Service.class);
         ingresses.handle(
-                Handler.onAny(ingress -> {
+                InformerEventHandler.onAny(ingress -> {
                     controller.queue().add(ObjectKey.of(ingress));
                     controller.queue().add(SERVICE);
                 }));
-        classes.handle(Handler.onAny(any -> addAll()));
+        classes.handle(InformerEventHandler.onAny(any -> addAll()));
         BuiltInObjects.afterDeletion(classes, CLASS::equals, controller.queue(), CLASS_KEY);
         services.handle(
-                Handler.onAny(service -> {
+                InformerEventHandler.onAny(service -> {
                     if (ObjectKey.of(service).equals(SERVICE)) {
                         addAll();
                     }
@@ -83,9 +83,9 @@ public final class IngressController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         if (!ingresses.synced() || !classes.synced() || !services.synced()) {
-            return Outcome.retry();
+            return ReconcileResult.retry();
         }
         if (key.equals(CLASS_KEY)) {
             ensureClass();
@@ -97,7 +97,7 @@ public final class IngressController implements ControlLoop {
                 tellAddress(ingress);
             }
         }
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
     /** A user who changes it, or makes another class the default, has the last word. */

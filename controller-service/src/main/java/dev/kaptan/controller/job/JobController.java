@@ -1,16 +1,16 @@
 package dev.kaptan.controller.job;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Index;
+import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.ownership.OwnedPods;
-import dev.kaptan.controller.ownership.Wording;
+import dev.kaptan.controller.ownership.PodEventMessages;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -27,11 +27,11 @@ public final class JobController implements ControlLoop {
     private static final String OWN_NAME = "kubernetes.io/job-controller";
 
     /** Pods that wait to be counted, by the key of the Job that they name, or of none. */
-    private static final Index<Pod> HELD =
-            new Index<>(
+    private static final CacheIndex<Pod> HELD =
+            new CacheIndex<>(
                     "held by a Job",
                     pod ->
-                            JobState.hasFinalizer(pod)
+                            JobSnapshot.hasFinalizer(pod)
                                     ? List.of(holder(pod).toString())
                                     : List.of());
 
@@ -39,9 +39,9 @@ public final class JobController implements ControlLoop {
     private final Informer<Job> jobs;
     private final Informer<Pod> allPods;
     private final OwnedPods<Job> pods;
-    private final ApiWrites writes;
+    private final ApiJobWriter writes;
     private final Controller<ObjectKey> controller;
-    private final Map<ObjectKey, Memory> memories = new ConcurrentHashMap<>();
+    private final Map<ObjectKey, JobSyncRecord> memories = new ConcurrentHashMap<>();
 
     public JobController(ControllerContext shared) {
         var context = shared.of("job-controller");
@@ -52,17 +52,17 @@ public final class JobController implements ControlLoop {
         pods =
                 new OwnedPods<>(
                         context,
-                        new OwnedPods.Custom<>(
+                        new OwnedPods.OwnerKind<>(
                                 Job.class,
                                 job -> job.getSpec().getSelector(),
-                                JobState.FINALIZER,
-                                Wording.USUAL),
+                                JobSnapshot.FINALIZER,
+                                PodEventMessages.USUAL),
                         controller.queue());
-        writes = new ApiWrites(context, pods.writer());
-        jobs.handle(Handler.onAny(job -> controller.queue().add(ObjectKey.of(job))));
+        writes = new ApiJobWriter(context, pods.writer());
+        jobs.handle(InformerEventHandler.onAny(job -> controller.queue().add(ObjectKey.of(job))));
         allPods.handle(
-                Handler.onAny(pod -> {
-                    if (JobState.hasFinalizer(pod) && Owners.controllerOf(pod) == null) {
+                InformerEventHandler.onAny(pod -> {
+                    if (JobSnapshot.hasFinalizer(pod) && OwnerReferences.controllerOf(pod) == null) {
                         controller.queue().add(holder(pod));
                     }
                 }));
@@ -70,7 +70,7 @@ public final class JobController implements ControlLoop {
 
     /** The key of the Job that should count the Pod; its name is empty without an owner. */
     private static ObjectKey holder(Pod pod) {
-        var owner = Owners.controllerOf(pod);
+        var owner = OwnerReferences.controllerOf(pod);
         return new ObjectKey(
                 pod.getMetadata().getNamespace(), owner == null ? "" : owner.getName());
     }
@@ -85,17 +85,17 @@ public final class JobController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) throws InterruptedException {
+    private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
         var job = jobs.store().get(key);
         letStrangersGo(key, job == null ? "" : job.getMetadata().getUid());
         if (job == null) {
             pods.forget(key);
             memories.remove(key);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         if (JobConditions.last(job) != null || !ours(job)) {
             memories.remove(key);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         return look(key, job);
     }
@@ -110,30 +110,30 @@ public final class JobController implements ControlLoop {
         var strangers =
                 allPods.store().by(HELD.name(), key.toString()).stream()
                         .filter(pod -> {
-                            var owner = Owners.controllerOf(pod);
+                            var owner = OwnerReferences.controllerOf(pod);
                             return owner == null || !owner.getUid().equals(uid);
                         })
                         .toList();
         writes.release(strangers);
     }
 
-    private Outcome look(ObjectKey key, Job job) throws InterruptedException {
-        var memory = Memory.of(memories.get(key), job);
+    private ReconcileResult look(ObjectKey key, Job job) throws InterruptedException {
+        var memory = JobSyncRecord.of(memories.get(key), job);
         if (memory.isNewerThan(job)) {
             // The mirror will show what was written last, and wake this key again.
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         boolean settled = pods.settled(key);
         var owned = pods.claim(job);
         var state =
-                new JobState(
+                new JobSnapshot(
                         job, owned, memory.stillShown(owned), settled, context.clock().instant());
-        var result = new JobLook(state, memory.streak(), writes).look();
+        var result = new JobSync(state, memory.streak(), writes).look();
         memories.put(key, memory.after(result));
         if (result.failure() != null) {
             throw result.failure();
         }
         var again = result.lookAgain();
-        return again == null ? Outcome.done() : Outcome.again(again);
+        return again == null ? ReconcileResult.done() : ReconcileResult.again(again);
     }
 }

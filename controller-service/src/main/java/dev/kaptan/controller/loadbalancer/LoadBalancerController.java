@@ -1,11 +1,11 @@
 package dev.kaptan.controller.loadbalancer;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
-import dev.kaptan.controller.loadbalancer.BalancerAddresses.Plan;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.nodeipam.CidrBlock;
@@ -25,7 +25,7 @@ import java.util.Map;
 public final class LoadBalancerController implements ControlLoop {
 
     private final ControllerContext context;
-    private final BalancerAddresses addresses;
+    private final LoadBalancerIpAllocator addresses;
     private final Informer<Service> services;
     private final Controller<ObjectKey> controller;
     private final Map<String, String> given = new HashMap<>();
@@ -36,11 +36,11 @@ public final class LoadBalancerController implements ControlLoop {
     public LoadBalancerController(CidrBlock range, ControllerContext shared) {
         var context = shared.of("service-controller");
         this.context = context;
-        addresses = new BalancerAddresses(range);
+        addresses = new LoadBalancerIpAllocator(range);
         // One worker: two would give the same address to two Services.
         controller = context.controllers().controller("service_lb", 1, this::reconcile);
         services = context.informers().of(Service.class);
-        services.handle(Handler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        services.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
     }
 
     @Override
@@ -53,24 +53,24 @@ public final class LoadBalancerController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         forget();
         var service = services.store().get(key);
         if (service == null) {
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         return switch (addresses.plan(service, services.store().list(), given)) {
-            case Plan.Nothing nothing -> Outcome.done();
-            case Plan.Give(String address) -> give(service, address);
-            case Plan.Withdraw withdraw -> write(service, List.of());
-            case Plan.Refuse(String reason) -> {
+            case Allocation.NoChange nothing -> ReconcileResult.done();
+            case Allocation.Assign(String address) -> give(service, address);
+            case Allocation.Release withdraw -> write(service, List.of());
+            case Allocation.Reject(String reason) -> {
                 context.events()
                         .warning(
                                 service,
                                 "SyncLoadBalancerFailed",
                                 "Error syncing load balancer: failed to ensure load balancer: "
                                         + reason);
-                yield Outcome.retry();
+                yield ReconcileResult.retry();
             }
         };
     }
@@ -90,15 +90,15 @@ public final class LoadBalancerController implements ControlLoop {
                                 || entry.getValue().equals(shown.get(entry.getKey())));
     }
 
-    private Outcome give(Service service, String address) {
+    private ReconcileResult give(Service service, String address) {
         given.put(service.getMetadata().getUid(), address);
         var ingress = new LoadBalancerIngressBuilder().withIp(address).withIpMode("VIP").build();
         write(service, List.of(ingress));
         context.events().normal(service, "EnsuredLoadBalancer", "Ensured load balancer");
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
-    private Outcome write(Service service, List<LoadBalancerIngress> ingress) {
+    private ReconcileResult write(Service service, List<LoadBalancerIngress> ingress) {
         var update =
                 new ServiceBuilder(service)
                         .editOrNewStatus()
@@ -108,6 +108,6 @@ public final class LoadBalancerController implements ControlLoop {
                         .endStatus()
                         .build();
         var written = context.client().resource(update).updateStatus();
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.loop;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
-import dev.kaptan.client.work.WorkQueue;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.workqueue.WorkQueue;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
@@ -24,7 +24,7 @@ public final class BuiltInObjects {
     public static <T extends HasMetadata, K> void afterDeletion(
             Informer<T> objects, Predicate<String> name, WorkQueue<K> queue, K key) {
         objects.handle(
-                Handler.onDeleted(last -> {
+                InformerEventHandler.onDeleted(last -> {
                     if (name.test(last.getMetadata().getName())) {
                         queue.addAfter(key, RESTORE_DELAY);
                     }

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.loop;
 
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
-import dev.kaptan.client.work.Controllers;
+import dev.kaptan.client.workqueue.ControllerFactory;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -20,8 +20,8 @@ import java.util.function.Function;
  */
 public record ControllerContext(
         KubernetesClient client,
-        Informers informers,
-        Controllers controllers,
+        SharedInformers informers,
+        ControllerFactory controllers,
         EventRecorder events,
         InstantSource clock,
         ParallelWrites writes,

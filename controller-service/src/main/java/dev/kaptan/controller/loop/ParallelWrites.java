@@ -1,6 +1,6 @@
 package dev.kaptan.controller.loop;
 
-import dev.kaptan.service.concurrent.WaitingThreads;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
 
 /** Runs writes at the same time, no more than a bound of them over all controllers. */
 public final class ParallelWrites implements AutoCloseable {
-    private final ExecutorService executor = WaitingThreads.perTask("write");
+    private final ExecutorService executor = BlockingIoThreads.perTask("write");
     private final Semaphore inFlight;
 
     public ParallelWrites(int atOnce) {
@@ -33,7 +33,7 @@ public final class ParallelWrites implements AutoCloseable {
     private <T> Result<T> bounded(Callable<T> write) throws InterruptedException {
         inFlight.acquire();
         try {
-            return new Result.Written<>(write.call());
+            return new Result.Succeeded<>(write.call());
         } catch (RuntimeException failure) {
             return new Result.Failed<>(failure);
         } catch (InterruptedException stopping) {
@@ -45,11 +45,11 @@ public final class ParallelWrites implements AutoCloseable {
         }
     }
 
-    private interface Joined<T> {
+    private interface ResultFuture<T> {
         Result<T> get() throws ExecutionException, InterruptedException;
     }
 
-    private static <T> Result<T> join(Joined<T> future) {
+    private static <T> Result<T> join(ResultFuture<T> future) {
         try {
             return future.get();
         } catch (InterruptedException | ExecutionException stopped) {
@@ -65,7 +65,7 @@ public final class ParallelWrites implements AutoCloseable {
     /** What became of a write. */
     public sealed interface Result<T> {
         /** It was done. */
-        record Written<T>(T value) implements Result<T> {}
+        record Succeeded<T>(T value) implements Result<T> {}
 
         /** It was not. */
         record Failed<T>(RuntimeException cause) implements Result<T> {}

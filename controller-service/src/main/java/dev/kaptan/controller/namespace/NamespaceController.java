@@ -1,14 +1,14 @@
 package dev.kaptan.controller.namespace;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.Condition;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
-import dev.kaptan.controller.dynamic.Discovery;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
@@ -33,7 +33,7 @@ public final class NamespaceController implements ControlLoop {
 
     private final ControllerContext context;
     private final DynamicClient dynamic;
-    private final Discovery discovery;
+    private final DiscoveryClient discovery;
     private final Informer<Namespace> namespaces;
     private final Controller<String> controller;
 
@@ -41,12 +41,12 @@ public final class NamespaceController implements ControlLoop {
         var context = shared.of("namespace-controller");
         this.context = context;
         dynamic = new DynamicClient(context.client());
-        discovery = new Discovery(dynamic);
+        discovery = new DiscoveryClient(dynamic);
         controller = context.controllers().controller("namespace", WORKERS, this::reconcile);
         namespaces = context.informers().of(Namespace.class);
         namespaces.handle(
-                Handler.onAny(each -> {
-                    if (Owners.terminating(each)) {
+                InformerEventHandler.onAny(each -> {
+                    if (OwnerReferences.terminating(each)) {
                         controller.queue().add(each.getMetadata().getName());
                     }
                 }));
@@ -62,33 +62,33 @@ public final class NamespaceController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(String name) throws InterruptedException {
+    private ReconcileResult reconcile(String name) throws InterruptedException {
         var namespace = namespaces.store().get(new ObjectKey(null, name));
         if (namespace == null
-                || !Owners.terminating(namespace)
+                || !OwnerReferences.terminating(namespace)
                 || !namespace.getSpec().getFinalizers().contains(FINALIZER)) {
-            return Outcome.done();
+            return ReconcileResult.done();
         }
-        var content = new ContentRemover(dynamic, name).remove(discovery.resources());
+        var content = new NamespacedResourcesDeleter(dynamic, name).remove(discovery.resources());
         var current = report(namespace, content);
         if (content.gone()) {
             finalizeNamespace(current);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
-        return content.failures().isEmpty() ? Outcome.again(pause(content)) : Outcome.retry();
+        return content.failures().isEmpty() ? ReconcileResult.again(pause(content)) : ReconcileResult.retry();
     }
 
-    private static Duration pause(Content content) {
+    private static Duration pause(NamespaceDeletionResult content) {
         return content.settling().isZero() ? SHORTEST_WAIT : LONGEST_WAIT;
     }
 
-    private Namespace report(Namespace namespace, Content content) {
+    private Namespace report(Namespace namespace, NamespaceDeletionResult content) {
         var before =
                 namespace.getStatus().getConditions().stream()
                         .map(NamespaceController::read)
                         .toList();
-        var now = Times.seconds(context.clock().instant());
-        var after = ContentConditions.of(content, before, now);
+        var now = ApiTimestamps.seconds(context.clock().instant());
+        var after = NamespaceDeletionConditions.of(content, before, now);
         if (after.equals(before)) {
             return namespace;
         }

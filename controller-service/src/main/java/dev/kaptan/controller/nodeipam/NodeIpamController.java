@@ -1,10 +1,10 @@
 package dev.kaptan.controller.nodeipam;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -22,7 +22,7 @@ public final class NodeIpamController implements ControlLoop {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
     private final ControllerContext context;
-    private final NodeRanges ranges;
+    private final NodeCidrAllocator ranges;
     private final Informer<Node> nodes;
     private final Controller<String> controller;
 
@@ -35,7 +35,7 @@ public final class NodeIpamController implements ControlLoop {
     public NodeIpamController(CidrBlock clusterCidr, ControllerContext shared) {
         var context = shared.of("node-controller", "cidrAllocator");
         this.context = context;
-        ranges = new NodeRanges(clusterCidr);
+        ranges = new NodeCidrAllocator(clusterCidr);
         controller = context.controllers().controller("node_ipam", 1, this::reconcile);
         nodes = context.informers().of(Node.class);
         nodes.handle(new NodeHandler());
@@ -51,11 +51,11 @@ public final class NodeIpamController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(String name) {
+    private ReconcileResult reconcile(String name) {
         var node = nodes.store().get(new ObjectKey(null, name));
         if (node == null || hasRange(node)) {
             assigned.remove(name);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var range = assigned.containsKey(name) ? assigned.get(name) : ranges.firstFree(taken());
         if (range == null) {
@@ -64,7 +64,7 @@ public final class NodeIpamController implements ControlLoop {
                             node,
                             "CIDRNotAvailable",
                             "Node " + name + " status is now: CIDRNotAvailable");
-            return Outcome.retry();
+            return ReconcileResult.retry();
         }
         assigned.put(name, range);
         context.client()
@@ -73,7 +73,7 @@ public final class NodeIpamController implements ControlLoop {
                         MERGE,
                         "{\"spec\":{\"podCIDR\":\"%s\",\"podCIDRs\":[\"%s\"]}}"
                                 .formatted(range, range));
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
     private Set<String> taken() {
@@ -90,7 +90,7 @@ public final class NodeIpamController implements ControlLoop {
     }
 
     /** Heartbeats change Nodes all the time; only those without a range are work. */
-    private final class NodeHandler implements Handler<Node> {
+    private final class NodeHandler implements InformerEventHandler<Node> {
         @Override
         public void added(Node node) {
             if (!hasRange(node)) {

@@ -1,12 +1,12 @@
 package dev.kaptan.controller.nodelifecycle;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Index;
+import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -28,10 +28,10 @@ public final class NodeLifecycleController implements ControlLoop {
 
     private final ControllerContext context;
     private final Duration grace;
-    private final EvictionTurns turns;
-    private final Heartbeats heartbeats;
+    private final ZoneEvictionQueue turns;
+    private final NodeHeartbeatTracker heartbeats;
     private final Informer<Node> nodes;
-    private final UnreadyPods unreadyPods;
+    private final PodNotReadyMarker unreadyPods;
     private final Controller<String> controller;
 
     /**
@@ -40,19 +40,19 @@ public final class NodeLifecycleController implements ControlLoop {
      * @param heartbeats what is known of the Nodes already
      */
     public NodeLifecycleController(
-            Duration grace, EvictionRates rates, Heartbeats heartbeats, ControllerContext shared) {
+            Duration grace, EvictionRates rates, NodeHeartbeatTracker heartbeats, ControllerContext shared) {
         var context = shared.of("node-controller");
         this.context = context;
-        this.turns = new EvictionTurns(rates);
+        this.turns = new ZoneEvictionQueue(rates);
         this.grace = grace;
         this.heartbeats = heartbeats;
         controller = context.controllers().controller("node_lifecycle", WORKERS, this::reconcile);
         nodes = context.informers().of(Node.class);
         var leases = context.informers().of(Lease.class);
-        var pods = context.informers().of(Pod.class).index(Index.podsByNode());
-        unreadyPods = new UnreadyPods(context, pods.store());
+        var pods = context.informers().of(Pod.class).index(CacheIndex.podsByNode());
+        unreadyPods = new PodNotReadyMarker(context, pods.store());
         nodes.handle(new NodeHandler());
-        leases.handle(Handler.onAny(lease -> heartbeats.saw(lease, now())));
+        leases.handle(InformerEventHandler.onAny(lease -> heartbeats.saw(lease, now())));
     }
 
     @Override
@@ -70,11 +70,11 @@ public final class NodeLifecycleController implements ControlLoop {
         return context.controllers().steadyClock().instant();
     }
 
-    private Outcome reconcile(String name) throws InterruptedException {
+    private ReconcileResult reconcile(String name) throws InterruptedException {
         var node = nodes.store().get(new ObjectKey(null, name));
         if (node == null) {
             heartbeats.forget(name);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var left = Duration.between(now(), heartbeats.lastSeen(name, now()).plus(grace));
         var current = left.isPositive() ? node : silence(node);
@@ -82,14 +82,14 @@ public final class NodeLifecycleController implements ControlLoop {
         taint(current, turn.evicts());
         unreadyPods.follow(current);
         if (turn.again().isZero()) {
-            return left.isPositive() ? Outcome.again(left) : Outcome.done();
+            return left.isPositive() ? ReconcileResult.again(left) : ReconcileResult.done();
         }
         boolean sooner = left.isPositive() && left.compareTo(turn.again()) < 0;
-        return Outcome.again(sooner ? left : turn.again());
+        return ReconcileResult.again(sooner ? left : turn.again());
     }
 
     private Node silence(Node node) {
-        var unknown = SilentNode.unknown(node, timestamp());
+        var unknown = UnknownNodeConditions.unknown(node, timestamp());
         if (unknown == null) {
             return node;
         }
@@ -101,7 +101,7 @@ public final class NodeLifecycleController implements ControlLoop {
     }
 
     private String timestamp() {
-        return Times.seconds(context.clock().instant());
+        return ApiTimestamps.seconds(context.clock().instant());
     }
 
     private void taint(Node node, boolean evicts) {
@@ -118,7 +118,7 @@ public final class NodeLifecycleController implements ControlLoop {
         }
     }
 
-    private final class NodeHandler implements Handler<Node> {
+    private final class NodeHandler implements InformerEventHandler<Node> {
         @Override
         public void added(Node node) {
             var name = node.getMetadata().getName();

@@ -12,7 +12,7 @@ record ZoneHealth(int ready, int notReady) {
     private static final ZoneHealth EMPTY = new ZoneHealth(0, 0);
 
     /** Upstream's names. */
-    enum State {
+    enum ZoneState {
         NORMAL,
         PARTIAL_DISRUPTION,
         FULL_DISRUPTION
@@ -55,13 +55,13 @@ record ZoneHealth(int ready, int notReady) {
         return ready + notReady;
     }
 
-    State state(double threshold) {
+    ZoneState state(double threshold) {
         if (ready == 0 && notReady > 0) {
-            return State.FULL_DISRUPTION;
+            return ZoneState.FULL_DISRUPTION;
         }
         return notReady > 2 && (double) notReady / size() >= threshold
-                ? State.PARTIAL_DISRUPTION
-                : State.NORMAL;
+                ? ZoneState.PARTIAL_DISRUPTION
+                : ZoneState.NORMAL;
     }
 
     static ZoneHealth in(Map<String, ZoneHealth> zones, Node node) {

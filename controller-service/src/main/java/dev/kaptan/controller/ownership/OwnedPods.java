@@ -1,11 +1,11 @@
 package dev.kaptan.controller.ownership;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Selectors;
-import dev.kaptan.client.work.WorkQueue;
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.WorkQueue;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.pods.PodState;
 
@@ -28,9 +28,9 @@ public final class OwnedPods<T extends HasMetadata> {
     private final Function<T, LabelSelector> selector;
     private final Informer<T> owners;
     private final WorkQueue<ObjectKey> queue;
-    private final Expectations expectations;
-    private final PodWriter writer;
-    private final Claimer<Pod> claimer;
+    private final ControllerExpectations expectations;
+    private final PodControl writer;
+    private final ControllerRefManager<Pod> claimer;
 
     /**
      * How one kind deals with its Pods.
@@ -38,27 +38,27 @@ public final class OwnedPods<T extends HasMetadata> {
      * @param selector reads the selector of an owner
      * @param finalizer given to Pods that are adopted, or null
      */
-    public record Custom<T>(
+    public record OwnerKind<T>(
             Class<T> type,
             Function<T, LabelSelector> selector,
             @Nullable String finalizer,
-            Wording wording) {
+            PodEventMessages wording) {
         /** What most kinds do. */
-        public static <T> Custom<T> usual(Class<T> type, Function<T, LabelSelector> selector) {
-            return new Custom<>(type, selector, null, Wording.USUAL);
+        public static <T> OwnerKind<T> usual(Class<T> type, Function<T, LabelSelector> selector) {
+            return new OwnerKind<>(type, selector, null, PodEventMessages.USUAL);
         }
     }
 
     /**
      * @param queue gets the keys of owners whose Pods changed
      */
-    public OwnedPods(ControllerContext context, Custom<T> custom, WorkQueue<ObjectKey> queue) {
+    public OwnedPods(ControllerContext context, OwnerKind<T> custom, WorkQueue<ObjectKey> queue) {
         type = custom.type();
         selector = custom.selector();
         this.queue = queue;
-        expectations = new Expectations(context.controllers().steadyClock());
+        expectations = new ControllerExpectations(context.controllers().steadyClock());
         writer =
-                new PodWriter(
+                new PodControl(
                         context.client(),
                         context.writes(),
                         context.events(),
@@ -66,12 +66,12 @@ public final class OwnedPods<T extends HasMetadata> {
                         custom.wording());
         owners = context.informers().of(type);
         var pods = context.informers().of(Pod.class);
-        claimer = new Claimer<>(context.client(), pods, PodState::active, custom.finalizer());
+        claimer = new ControllerRefManager<>(context.client(), pods, PodState::active, custom.finalizer());
         pods.handle(new PodHandler());
     }
 
     /** Writes Pods of these owners. */
-    public PodWriter writer() {
+    public PodControl writer() {
         return writer;
     }
 
@@ -104,7 +104,7 @@ public final class OwnedPods<T extends HasMetadata> {
     }
 
     /** Tells the owners of a Pod, old and new, and settles what they expect. */
-    private final class PodHandler implements Handler<Pod> {
+    private final class PodHandler implements InformerEventHandler<Pod> {
 
         @Override
         public void added(Pod pod) {
@@ -112,10 +112,10 @@ public final class OwnedPods<T extends HasMetadata> {
             if (owner != null) {
                 expectations.created(owner, 1);
                 queue.add(owner);
-            } else if (Owners.controllerOf(pod) == null) {
+            } else if (OwnerReferences.controllerOf(pod) == null) {
                 wakeAdopters(pod);
             }
-            if (Owners.terminating(pod)) {
+            if (OwnerReferences.terminating(pod)) {
                 deleted(pod);
             }
         }
@@ -123,7 +123,7 @@ public final class OwnedPods<T extends HasMetadata> {
         @Override
         public void updated(Pod before, Pod after) {
             var owner = ownerOf(after);
-            if (Owners.terminating(after) && !Owners.terminating(before) && owner != null) {
+            if (OwnerReferences.terminating(after) && !OwnerReferences.terminating(before) && owner != null) {
                 expectations.deleted(owner, after.getMetadata().getUid());
             }
             var former = ownerOf(before);
@@ -132,7 +132,7 @@ public final class OwnedPods<T extends HasMetadata> {
             }
             if (owner != null) {
                 queue.add(owner);
-            } else if (Owners.controllerOf(after) == null && PodState.active(after)) {
+            } else if (OwnerReferences.controllerOf(after) == null && PodState.active(after)) {
                 wakeAdopters(after);
             }
         }
@@ -148,14 +148,14 @@ public final class OwnedPods<T extends HasMetadata> {
 
         private void wakeAdopters(Pod orphan) {
             for (var owner : owners.store().inNamespace(orphan.getMetadata().getNamespace())) {
-                if (Selectors.matches(selector.apply(owner), orphan.getMetadata().getLabels())) {
+                if (LabelSelectors.matches(selector.apply(owner), orphan.getMetadata().getLabels())) {
                     queue.add(ObjectKey.of(owner));
                 }
             }
         }
 
         private @Nullable ObjectKey ownerOf(Pod pod) {
-            var reference = Owners.controllerOf(pod);
+            var reference = OwnerReferences.controllerOf(pod);
             var owned =
                     reference != null
                             && reference.getKind().equals(HasMetadata.getKind(type))

@@ -3,12 +3,12 @@ package dev.kaptan.controller.persistentvolume;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.meta.FailureMessage;
-import dev.kaptan.client.meta.References;
+import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.volume.StorageAnnotations;
-import dev.kaptan.controller.directory.Handle;
-import dev.kaptan.controller.directory.NodeDirectories;
-import dev.kaptan.controller.directory.NodeDirectories.Content;
-import dev.kaptan.controller.directory.NodeNames;
+import dev.kaptan.controller.directory.DirectoryHandle;
+import dev.kaptan.controller.directory.NodeDirectoryClient;
+import dev.kaptan.controller.directory.NodeDirectoryClient.DataSource;
+import dev.kaptan.controller.directory.VolumeNodeResolver;
 import dev.kaptan.controller.dynamic.DynamicClient;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -25,45 +25,47 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 
-/** Makes and deletes the volumes of {@link DirectoryClass}, with upstream's Events. */
+/**
+ * Makes and deletes the volumes of {@link DirectoryStorageClass}, with upstream's Events.
+ */
 final class DirectoryProvisioner {
     private static final Duration COPYING = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
-    private final NodeDirectories directories;
-    private final ClaimSources sources;
+    private final NodeDirectoryClient directories;
+    private final DataSourceResolver sources;
     private final Store<Node> nodes;
-    private final NodeNames names;
+    private final VolumeNodeResolver names;
     private final EventRecorder events;
 
     DirectoryProvisioner(
             KubernetesClient client,
-            NodeDirectories directories,
-            ClaimSources sources,
+            NodeDirectoryClient directories,
+            DataSourceResolver sources,
             Store<Node> nodes,
             EventRecorder events) {
         this.client = client;
         this.directories = directories;
         this.sources = sources;
         this.nodes = nodes;
-        this.names = new NodeNames(nodes);
+        this.names = new VolumeNodeResolver(nodes);
         this.events = events;
     }
 
     /** The node that a step waits for; "" for none. */
-    String nodeOf(Step step) {
+    String nodeOf(VolumeBindingStep step) {
         var node =
                 switch (step) {
-                    case Step.Provision provision -> provision.node();
-                    case Step.Abandon abandoned -> abandoned.node();
-                    case Step.DeleteVolume(PersistentVolume volume) -> names.of(volume);
+                    case VolumeBindingStep.Provision provision -> provision.node();
+                    case VolumeBindingStep.AbandonCopy abandoned -> abandoned.node();
+                    case VolumeBindingStep.DeleteVolume(PersistentVolume volume) -> names.of(volume);
                     default -> null;
                 };
         return node == null ? "" : node;
     }
 
     /** Whether the Node that the scheduler chose has gone since. */
-    boolean lostNode(Step.Provision step) {
+    boolean lostNode(VolumeBindingStep.Provision step) {
         return step.node() != null && nodes.get(null, step.node()) == null;
     }
 
@@ -74,7 +76,7 @@ final class DirectoryProvisioner {
      * @return when to go on; null once the volume is there
      * @throws RuntimeException if it failed; the claim's Events say why
      */
-    @Nullable Duration provision(Step.Provision step) throws InterruptedException {
+    @Nullable Duration provision(VolumeBindingStep.Provision step) throws InterruptedException {
         var claim = step.claim();
         var name = "pvc-" + claim.getMetadata().getUid();
         if (client.persistentVolumes().withName(name).get() != null) {
@@ -82,11 +84,11 @@ final class DirectoryProvisioner {
         }
         try {
             refuseWhatCannotBe(claim);
-            var source = ClaimSources.isNamedBy(claim) ? sources.find(step) : null;
+            var source = DataSourceResolver.isNamedBy(claim) ? sources.find(step) : null;
             var node = node(step, source);
             boolean begins =
                     source == null
-                            || !DirectoryClass.isBeingFilled(claim)
+                            || !DirectoryStorageClass.isBeingFilled(claim)
                             || !node.getMetadata().getName().equals(step.node());
             if (begins) {
                 events.normal(
@@ -101,7 +103,7 @@ final class DirectoryProvisioner {
                 sources.keepTo(node, claim);
                 return COPYING;
             }
-            var handle = new Handle(node.getMetadata().getName(), name);
+            var handle = new DirectoryHandle(node.getMetadata().getName(), name);
             var path = source == null ? directories.make(handle) : directories.fill(handle, source);
             if (path == null) {
                 return COPYING;
@@ -118,8 +120,8 @@ final class DirectoryProvisioner {
                             .formatted(
                                     step.storageClass().getMetadata().getName(),
                                     FailureMessage.of(failure)));
-            if (failure instanceof ClaimSources.NotReadyException) {
-                return ClaimSources.WAIT;
+            if (failure instanceof DataSourceResolver.NotReadyException) {
+                return DataSourceResolver.WAIT;
             }
             throw failure;
         }
@@ -128,7 +130,7 @@ final class DirectoryProvisioner {
     }
 
     /** The scheduler's choice, unless the content of the volume lies on another one. */
-    private Node node(Step.Provision step, @Nullable Content source) {
+    private Node node(VolumeBindingStep.Provision step, @Nullable DataSource source) {
         if (source == null) {
             return node(step);
         }
@@ -141,7 +143,7 @@ final class DirectoryProvisioner {
         return node;
     }
 
-    private Node node(Step.Provision step) {
+    private Node node(VolumeBindingStep.Provision step) {
         @Nullable Node node = step.node() == null ? null : nodes.get(null, step.node());
         if (node == null) {
             throw new IllegalStateException(
@@ -155,7 +157,7 @@ final class DirectoryProvisioner {
         var spec = claim.getSpec();
         if ("Block".equals(spec.getVolumeMode())) {
             throw new IllegalStateException(
-                    DirectoryClass.PROVISIONER + " does not support block volume provisioning");
+                    DirectoryStorageClass.PROVISIONER + " does not support block volume provisioning");
         }
         if (spec.getSelector() != null) {
             throw new IllegalStateException("claim Selector is not supported");
@@ -173,7 +175,7 @@ final class DirectoryProvisioner {
     }
 
     private static PersistentVolume volume(
-            Step.Provision step, String name, Node node, String path) {
+            VolumeBindingStep.Provision step, String name, Node node, String path) {
         var claim = step.claim();
         var policy = step.storageClass().getReclaimPolicy();
         var volume =
@@ -181,7 +183,7 @@ final class DirectoryProvisioner {
                         .withNewMetadata()
                         .withName(name)
                         .addToAnnotations(
-                                StorageAnnotations.PROVISIONED_BY, DirectoryClass.PROVISIONER)
+                                StorageAnnotations.PROVISIONED_BY, DirectoryStorageClass.PROVISIONER)
                         .endMetadata()
                         .withNewSpec()
                         .withCapacity(
@@ -194,15 +196,15 @@ final class DirectoryProvisioner {
                         .withAccessModes(claim.getSpec().getAccessModes())
                         .withPersistentVolumeReclaimPolicy(policy == null ? "Delete" : policy)
                         .withStorageClassName(step.storageClass().getMetadata().getName())
-                        .withClaimRef(References.toVersion(claim))
+                        .withClaimRef(ObjectReferences.toVersion(claim))
                         .withNewLocal(null, path)
                         .withNewNodeAffinity()
                         .withNewRequired()
                         .addNewNodeSelectorTerm()
                         .addNewMatchExpression()
-                        .withKey(NodeNames.HOSTNAME)
+                        .withKey(VolumeNodeResolver.HOSTNAME)
                         .withOperator("In")
-                        .withValues(NodeNames.hostname(node))
+                        .withValues(VolumeNodeResolver.hostname(node))
                         .endMatchExpression()
                         .endNodeSelectorTerm()
                         .endRequired()
@@ -210,19 +212,19 @@ final class DirectoryProvisioner {
                         .endSpec()
                         .build();
         if (!"Retain".equals(policy)) {
-            volume.getMetadata().getFinalizers().add(DirectoryClass.GUARD);
+            volume.getMetadata().getFinalizers().add(DirectoryStorageClass.GUARD);
         }
         return volume;
     }
 
     /** Removes what was copied for a claim, unless a volume has it. */
-    void abandon(Step.Abandon step) throws InterruptedException {
+    void abandon(VolumeBindingStep.AbandonCopy step) throws InterruptedException {
         var name = "pvc-" + step.claim().getMetadata().getUid();
         if (step.node() != null
                 && client.persistentVolumes().withName(name).get() == null
                 && client.nodes().withName(step.node()).get() != null) {
             try {
-                directories.remove(new Handle(step.node(), name));
+                directories.remove(new DirectoryHandle(step.node(), name));
             } catch (RuntimeException failure) {
                 events.warning(step.claim(), "VolumeFailedDelete", FailureMessage.of(failure));
                 throw failure;
@@ -244,7 +246,7 @@ final class DirectoryProvisioner {
         }
         var node = names.of(volume);
         if (node != null && client.nodes().withName(node).get() != null) {
-            directories.remove(new Handle(node, name));
+            directories.remove(new DirectoryHandle(node, name));
         }
         var deleted = client.persistentVolumes().withName(name).delete();
         return client.persistentVolumes().withName(name).get();

@@ -1,14 +1,14 @@
 package dev.kaptan.controller.persistentvolume;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.volume.PodClaims;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.volume.PodVolumeClaims;
 import dev.kaptan.client.volume.StorageClasses;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
-import dev.kaptan.controller.directory.NodeDirectories;
-import dev.kaptan.controller.directory.NodeTurns;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.directory.NodeDirectoryClient;
+import dev.kaptan.controller.directory.PerNodeLimiter;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
@@ -35,46 +35,46 @@ public final class PersistentVolumeController implements ControlLoop {
     private static final Duration BUSY = Duration.ofSeconds(1);
 
     /** A claim or a volume; one of the two is null. */
-    private record Key(@Nullable ObjectKey claim, @Nullable ObjectKey volume) {}
+    private record SyncKey(@Nullable ObjectKey claim, @Nullable ObjectKey volume) {}
 
     private final ControllerContext context;
-    private final StorageView view;
+    private final VolumeBindingLister view;
     private final DirectoryProvisioner directories;
-    private final StepExecutor executor;
-    private final NodeTurns turns = new NodeTurns(AT_ONE_NODE);
-    private final Controller<Key> binder;
-    private final Controller<Key> provisioner;
+    private final VolumeBindingExecutor executor;
+    private final PerNodeLimiter turns = new PerNodeLimiter(AT_ONE_NODE);
+    private final Controller<SyncKey> binder;
+    private final Controller<SyncKey> provisioner;
 
     public PersistentVolumeController(ControllerContext shared) {
         var context = shared.of("persistent-volume-binder", "persistentvolume-controller");
         this.context = context;
         var client = new DynamicClient(context.client());
-        view = new StorageView(context.informers());
+        view = new VolumeBindingLister(context.informers());
         var provisioning = context.of("kaptan-volume-provisioner").client();
         var asProvisioner = new DynamicClient(provisioning);
         directories =
                 new DirectoryProvisioner(
                         provisioning,
-                        new NodeDirectories(asProvisioner),
-                        new ClaimSources(
+                        new NodeDirectoryClient(asProvisioner),
+                        new DataSourceResolver(
                                 asProvisioner,
                                 context.informers().of(PersistentVolumeClaim.class).store(),
                                 context.informers().of(PersistentVolume.class).store(),
                                 context.informers().of(Node.class).store()),
                         context.informers().of(Node.class).store(),
                         context.events());
-        executor = new StepExecutor(client, directories, context.events());
+        executor = new VolumeBindingExecutor(client, directories, context.events());
         binder = context.controllers().controller("persistent_volume", BINDERS, this::bind);
         provisioner =
                 context.controllers().controller("volume_provisioner", PROVISIONERS, this::askNode);
         follow(context.informers());
     }
 
-    private void follow(Informers informers) {
-        informers.of(PersistentVolumeClaim.class).handle(Handler.onAny(this::claimChanged));
-        informers.of(PersistentVolume.class).handle(Handler.onAny(this::volumeChanged));
-        informers.of(StorageClass.class).handle(Handler.onAny(this::classChanged));
-        informers.of(Pod.class).handle(new NewPods());
+    private void follow(SharedInformers informers) {
+        informers.of(PersistentVolumeClaim.class).handle(InformerEventHandler.onAny(this::claimChanged));
+        informers.of(PersistentVolume.class).handle(InformerEventHandler.onAny(this::volumeChanged));
+        informers.of(StorageClass.class).handle(InformerEventHandler.onAny(this::classChanged));
+        informers.of(Pod.class).handle(new PodCreationHandler());
     }
 
     private void claimChanged(PersistentVolumeClaim claim) {
@@ -86,8 +86,8 @@ public final class PersistentVolumeController implements ControlLoop {
         add(volume);
         var holder = volume.getSpec().getClaimRef();
         if (holder != null) {
-            binder.queue().add(new Key(ObjectKey.of(holder), null));
-        } else if (VolumePlanner.phase(volume).equals("Available")) {
+            binder.queue().add(new SyncKey(ObjectKey.of(holder), null));
+        } else if (PersistentVolumePlanner.phase(volume).equals("Available")) {
             view.waitingFor(StorageClasses.of(volume)).forEach(this::add);
         }
     }
@@ -98,11 +98,11 @@ public final class PersistentVolumeController implements ControlLoop {
     }
 
     private void add(PersistentVolumeClaim claim) {
-        binder.queue().add(new Key(ObjectKey.of(claim), null));
+        binder.queue().add(new SyncKey(ObjectKey.of(claim), null));
     }
 
     private void add(PersistentVolume volume) {
-        binder.queue().add(new Key(null, ObjectKey.of(volume)));
+        binder.queue().add(new SyncKey(null, ObjectKey.of(volume)));
     }
 
     @Override
@@ -117,7 +117,7 @@ public final class PersistentVolumeController implements ControlLoop {
         provisioner.close();
     }
 
-    private Outcome bind(Key key) throws InterruptedException {
+    private ReconcileResult bind(SyncKey key) throws InterruptedException {
         for (var step : plan(key)) {
             if (step.asksNode()) {
                 provisioner.queue().add(key);
@@ -125,20 +125,20 @@ public final class PersistentVolumeController implements ControlLoop {
                 var done = executor.carryOut(step);
             }
         }
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
-    private Outcome askNode(Key key) throws InterruptedException {
+    private ReconcileResult askNode(SyncKey key) throws InterruptedException {
         for (var step : plan(key)) {
             var pause = step.asksNode() ? carryOutInTurn(step) : null;
             if (pause != null) {
-                return Outcome.again(pause);
+                return ReconcileResult.again(pause);
             }
         }
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
-    private @Nullable Duration carryOutInTurn(Step step) throws InterruptedException {
+    private @Nullable Duration carryOutInTurn(VolumeBindingStep step) throws InterruptedException {
         var node = directories.nodeOf(step);
         if (!turns.enter(node)) {
             return BUSY;
@@ -150,13 +150,13 @@ public final class PersistentVolumeController implements ControlLoop {
         }
     }
 
-    private List<Step> plan(Key key) {
+    private List<VolumeBindingStep> plan(SyncKey key) {
         if (key.claim() != null) {
             var claim = view.claim(key.claim());
-            return claim == null ? List.of() : ClaimPlanner.plan(view.of(claim));
+            return claim == null ? List.of() : PvcBindingPlanner.plan(view.of(claim));
         }
         var volume = key.volume() == null ? null : view.volume(key.volume());
-        return volume == null ? List.of() : VolumePlanner.plan(volume, holder(volume));
+        return volume == null ? List.of() : PersistentVolumePlanner.plan(volume, holder(volume));
     }
 
     /** Asks the server before a claim counts as gone: the mirror may not have heard of it yet. */
@@ -185,13 +185,13 @@ public final class PersistentVolumeController implements ControlLoop {
     }
 
     /** A new Pod changes what a waiting claim says of itself, and nothing else. */
-    private final class NewPods implements Handler<Pod> {
+    private final class PodCreationHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {
-            for (var name : PodClaims.of(pod)) {
+            for (var name : PodVolumeClaims.of(pod)) {
                 var key = new ObjectKey(pod.getMetadata().getNamespace(), name);
                 var claim = view.claim(key);
-                if (claim != null && !ClaimPlanner.phase(claim).equals("Bound")) {
+                if (claim != null && !PvcBindingPlanner.phase(claim).equals("Bound")) {
                     add(claim);
                 }
             }

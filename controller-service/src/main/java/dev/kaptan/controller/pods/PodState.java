@@ -1,7 +1,7 @@
 package dev.kaptan.controller.pods;
 
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Times;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.OwnerReferences;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -30,7 +30,7 @@ public final class PodState {
 
     /** Whether it counts as a replica: neither finished nor on its way out. */
     public static boolean active(Pod pod) {
-        return !finished(pod) && !Owners.terminating(pod);
+        return !finished(pod) && !OwnerReferences.terminating(pod);
     }
 
     /** Whether its {@code Ready} condition is true. */
@@ -43,7 +43,7 @@ public final class PodState {
     public static @Nullable Instant readySince(Pod pod) {
         var condition = condition(pod, "Ready");
         return condition != null && "True".equals(condition.getStatus())
-                ? Times.parse(condition.getLastTransitionTime())
+                ? ApiTimestamps.parse(condition.getLastTransitionTime())
                 : null;
     }
 

@@ -1,17 +1,17 @@
 package dev.kaptan.controller.replicas;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Index;
+import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.ownership.OwnedPods;
-import dev.kaptan.controller.ownership.OwnedPods.Custom;
-import dev.kaptan.controller.ownership.PodWriter;
+import dev.kaptan.controller.ownership.OwnedPods.OwnerKind;
+import dev.kaptan.controller.ownership.PodControl;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -27,7 +27,7 @@ import java.util.List;
 public final class ReplicaController<T extends HasMetadata> implements ControlLoop {
     private static final int WORKERS = 8;
 
-    private final ReplicaKind<T> kind;
+    private final ReplicaOwnerAdapter<T> kind;
     private final ControllerContext context;
     private final InstantSource clock;
     private final Informer<T> owners;
@@ -37,29 +37,29 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
     /** The controller of ReplicaSets. */
     public static ControlLoop ofReplicaSets(ControllerContext context) {
         return new ReplicaController<>(
-                new ReplicaSetKind(), "replicaset", context.of("replicaset-controller"));
+                new ReplicaSetAdapter(), "replicaset", context.of("replicaset-controller"));
     }
 
     /** The controller of ReplicationControllers. */
     public static ControlLoop ofReplicationControllers(ControllerContext context) {
         return new ReplicaController<>(
-                new ReplicationControllerKind(),
+                new ReplicationControllerAdapter(),
                 "replicationmanager",
                 context.of("replication-controller"));
     }
 
-    private ReplicaController(ReplicaKind<T> kind, String name, ControllerContext context) {
+    private ReplicaController(ReplicaOwnerAdapter<T> kind, String name, ControllerContext context) {
         this.kind = kind;
         this.context = context;
         clock = context.clock();
         controller = context.controllers().controller(name, WORKERS, this::reconcile);
-        owners = context.informers().of(kind.type()).index(Index.byController());
+        owners = context.informers().of(kind.type()).index(CacheIndex.byController());
         pods =
                 new OwnedPods<>(
                         context,
-                        Custom.usual(kind.type(), owner -> kind.view(owner).selector()),
+                        OwnerKind.usual(kind.type(), owner -> kind.view(owner).selector()),
                         controller.queue());
-        owners.handle(Handler.onAny(owner -> controller.queue().add(ObjectKey.of(owner))));
+        owners.handle(InformerEventHandler.onAny(owner -> controller.queue().add(ObjectKey.of(owner))));
     }
 
     @Override
@@ -72,11 +72,11 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) throws InterruptedException {
+    private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
         var object = owners.store().get(key);
         if (object == null) {
             pods.forget(key);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var owner = kind.view(object);
         // Asked before the Pods are read: a creation seen in between is then in the list.
@@ -98,8 +98,8 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
     }
 
     /** The status is of the size that it says it has observed, however late the mirror is. */
-    private static List<Pod> withoutVictims(List<Pod> owned, Step step) {
-        if (!(step instanceof Step.DeletePods(List<Pod> victims))) {
+    private static List<Pod> withoutVictims(List<Pod> owned, ReplicaStep step) {
+        if (!(step instanceof ReplicaStep.DeletePods(List<Pod> victims))) {
             return owned;
         }
         var left = new ArrayList<>(owned);
@@ -107,37 +107,37 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
         return left;
     }
 
-    private @Nullable StepFailure carryOut(ReplicaOwner owner, Step step)
+    private @Nullable ReplicaFailure carryOut(ReplicaOwner owner, ReplicaStep step)
             throws InterruptedException {
         return switch (step) {
-            case Step.CreatePods(int count) -> {
-                var pod = PodWriter.podOf(owner.object(), owner.template());
+            case ReplicaStep.CreatePods(int count) -> {
+                var pod = PodControl.podOf(owner.object(), owner.template());
                 var written = pods.writer().create(owner.object(), Collections.nCopies(count, pod));
-                yield StepFailure.of("FailedCreate", written.failure());
+                yield ReplicaFailure.of("FailedCreate", written.failure());
             }
-            case Step.DeletePods(List<Pod> victims) ->
-                    StepFailure.of(
+            case ReplicaStep.DeletePods(List<Pod> victims) ->
+                    ReplicaFailure.of(
                             "FailedDelete",
                             pods.writer().delete(owner.object(), victims).failure());
-            case Step.Nothing nothing -> null;
+            case ReplicaStep.NoAction nothing -> null;
         };
     }
 
     private List<Pod> related(ReplicaOwner owner, List<Pod> owned) {
-        var controller = Owners.controllerOf(owner.object());
+        var controller = OwnerReferences.controllerOf(owner.object());
         if (controller == null) {
             return owned;
         }
-        return owners.store().by(Index.CONTROLLER, controller.getUid()).stream()
+        return owners.store().by(CacheIndex.CONTROLLER, controller.getUid()).stream()
                 .flatMap(sibling -> pods.of(sibling).stream())
                 .toList();
     }
 
-    private Outcome report(T object, ReplicaOwner owner, List<Pod> owned, ReplicaStatus status) {
+    private ReconcileResult report(T object, ReplicaOwner owner, List<Pod> owned, ReplicaStatus status) {
         if (!status.equals(owner.status())) {
             kind.updateStatus(context.client(), object, status);
         }
         var wait = ReplicaPlanner.lookAgain(owner, owned, clock.instant());
-        return wait == null ? Outcome.done() : Outcome.again(wait);
+        return wait == null ? ReconcileResult.done() : ReconcileResult.again(wait);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.controller.replicas;
 
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
+import dev.kaptan.client.meta.OwnerReferences;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -36,7 +36,7 @@ record ReplicaOwner(
     }
 
     boolean terminating() {
-        return Owners.terminating(object);
+        return OwnerReferences.terminating(object);
     }
 
     long generation() {

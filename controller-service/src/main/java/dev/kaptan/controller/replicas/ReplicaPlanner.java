@@ -1,11 +1,11 @@
 package dev.kaptan.controller.replicas;
 
+import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.Condition;
-import dev.kaptan.client.meta.Selectors;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.controller.pods.CheapestToLose;
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.controller.pods.PodDeletionOrder;
 import dev.kaptan.controller.pods.PodState;
-import dev.kaptan.controller.pods.RefusedPods;
+import dev.kaptan.controller.pods.RejectedPodBackoff;
 
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,22 +29,22 @@ final class ReplicaPlanner {
      * @param owned the owner's Pods
      * @param related the Pods of its sibling owners too: those of one Deployment spread together
      */
-    static Step plan(ReplicaOwner owner, List<Pod> owned, List<Pod> related, Instant now) {
+    static ReplicaStep plan(ReplicaOwner owner, List<Pod> owned, List<Pod> related, Instant now) {
         if (owner.terminating()) {
-            return new Step.Nothing();
+            return new ReplicaStep.NoAction();
         }
         var active = owned.stream().filter(PodState::active).toList();
         int missing = owner.replicas() - active.size();
         if (missing == 0) {
-            return new Step.Nothing();
+            return new ReplicaStep.NoAction();
         }
         if (missing > 0) {
-            return RefusedPods.wait(owned, now).isZero()
-                    ? new Step.CreatePods(Math.min(missing, BURST))
-                    : new Step.Nothing();
+            return RejectedPodBackoff.wait(owned, now).isZero()
+                    ? new ReplicaStep.CreatePods(Math.min(missing, BURST))
+                    : new ReplicaStep.NoAction();
         }
-        var ranking = CheapestToLose.among(related, now);
-        return new Step.DeletePods(
+        var ranking = PodDeletionOrder.among(related, now);
+        return new ReplicaStep.DeletePods(
                 active.stream().sorted(ranking).limit(Math.min(-missing, BURST)).toList());
     }
 
@@ -54,7 +54,7 @@ final class ReplicaPlanner {
      * @param failure why the last step failed, or null
      */
     static ReplicaStatus status(
-            ReplicaOwner owner, List<Pod> owned, @Nullable StepFailure failure, Instant now) {
+            ReplicaOwner owner, List<Pod> owned, @Nullable ReplicaFailure failure, Instant now) {
         var active = owned.stream().filter(PodState::active).toList();
         var labels =
                 new LabelSelectorBuilder()
@@ -62,7 +62,7 @@ final class ReplicaPlanner {
                         .build();
         return new ReplicaStatus(
                 active.size(),
-                count(active, pod -> Selectors.matches(labels, pod.getMetadata().getLabels())),
+                count(active, pod -> LabelSelectors.matches(labels, pod.getMetadata().getLabels())),
                 count(active, PodState::ready),
                 count(active, pod -> PodState.available(pod, owner.minReadySeconds(), now)),
                 count(owned, pod -> !PodState.active(pod) && !PodState.finished(pod)),
@@ -75,19 +75,19 @@ final class ReplicaPlanner {
     }
 
     private static List<Condition> conditions(
-            List<Condition> before, @Nullable StepFailure failure, Instant now) {
+            List<Condition> before, @Nullable ReplicaFailure failure, Instant now) {
         if (failure != null) {
             // The first failure's time and text stay, or every retry would write the status anew.
             return Condition.find(before, ReplicaStatus.FAILURE) != null
                     ? before
-                    : Condition.set(before, failure.condition(Times.seconds(now)));
+                    : Condition.set(before, failure.condition(ApiTimestamps.seconds(now)));
         }
         return before.stream().filter(each -> !each.type().equals(ReplicaStatus.FAILURE)).toList();
     }
 
     /** When the passing of time alone changes the plan or the status, or null. */
     static @Nullable Duration lookAgain(ReplicaOwner owner, List<Pod> owned, Instant now) {
-        var held = RefusedPods.wait(owned, now);
+        var held = RejectedPodBackoff.wait(owned, now);
         var available = untilAvailable(owner, owned, now);
         if (held.isZero()) {
             return available;

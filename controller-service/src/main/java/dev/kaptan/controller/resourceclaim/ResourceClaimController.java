@@ -1,13 +1,13 @@
 package dev.kaptan.controller.resourceclaim;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Index;
+import dev.kaptan.client.cache.CacheIndex;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
-import dev.kaptan.client.device.ClaimEntry;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.device.PodResourceClaimEntry;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.pods.PodState;
@@ -22,9 +22,9 @@ import java.util.List;
 public final class ResourceClaimController implements ControlLoop {
     private final Store<Pod> pods;
     private final Store<ResourceClaim> claims;
-    private final PodClaimWriter ofPods;
-    private final ClaimUsers users;
-    private final ClaimWriter writer;
+    private final PodResourceClaimCreator ofPods;
+    private final ResourceClaimConsumers users;
+    private final ResourceClaimWriter writer;
     private final Controller<ObjectKey> podLoop;
     private final Controller<ObjectKey> claimLoop;
 
@@ -33,26 +33,26 @@ public final class ResourceClaimController implements ControlLoop {
         podLoop = context.controllers().controller("resource_claim", 4, this::pod);
         claimLoop = context.controllers().controller("resource_claim_users", 4, this::claim);
         var informers = context.informers();
-        pods = informers.of(Pod.class).index(ClaimUsers.index()).store();
-        claims = informers.of(ResourceClaim.class).index(Index.byController()).store();
+        pods = informers.of(Pod.class).index(ResourceClaimConsumers.index()).store();
+        claims = informers.of(ResourceClaim.class).index(CacheIndex.byController()).store();
         var templates = informers.of(ResourceClaimTemplate.class);
-        users = new ClaimUsers(pods, context.client());
-        writer = new ClaimWriter(context.client());
-        ofPods = new PodClaimWriter(context, claims, templates.store(), writer);
-        informers.of(Pod.class).handle(new Pods());
-        informers.of(ResourceClaim.class).handle(Handler.onAny(this::claimChanged));
-        templates.handle(Handler.onAny(this::templateChanged));
+        users = new ResourceClaimConsumers(pods, context.client());
+        writer = new ResourceClaimWriter(context.client());
+        ofPods = new PodResourceClaimCreator(context, claims, templates.store(), writer);
+        informers.of(Pod.class).handle(new PodHandler());
+        informers.of(ResourceClaim.class).handle(InformerEventHandler.onAny(this::claimChanged));
+        templates.handle(InformerEventHandler.onAny(this::templateChanged));
     }
 
-    private final class Pods implements Handler<Pod> {
+    private final class PodHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {
             if (pod.getSpec().getResourceClaims().isEmpty()) {
                 return;
             }
-            if (ClaimUsers.hasEnded(pod)) {
+            if (ResourceClaimConsumers.hasEnded(pod)) {
                 lookAtClaims(pod);
-            } else if (!Owners.terminating(pod)) {
+            } else if (!OwnerReferences.terminating(pod)) {
                 podLoop.queue().add(ObjectKey.of(pod));
             }
         }
@@ -71,9 +71,9 @@ public final class ResourceClaimController implements ControlLoop {
 
     /** Also at those that its status does not tell of, be it that somebody wrote it anew. */
     private void lookAtClaims(Pod pod) {
-        claims.by(Index.CONTROLLER, pod.getMetadata().getUid())
+        claims.by(CacheIndex.CONTROLLER, pod.getMetadata().getUid())
                 .forEach(claim -> claimLoop.queue().add(ObjectKey.of(claim)));
-        for (ClaimEntry entry : ClaimEntry.of(pod)) {
+        for (PodResourceClaimEntry entry : PodResourceClaimEntry.of(pod)) {
             if (entry.claim() != null) {
                 claimLoop
                         .queue()
@@ -112,17 +112,17 @@ public final class ResourceClaimController implements ControlLoop {
         claimLoop.close();
     }
 
-    private Outcome pod(ObjectKey key) {
+    private ReconcileResult pod(ObjectKey key) {
         var pod = pods.get(key);
-        return pod == null || !PodState.active(pod) ? Outcome.done() : ofPods.ensure(pod);
+        return pod == null || !PodState.active(pod) ? ReconcileResult.done() : ofPods.ensure(pod);
     }
 
-    private Outcome claim(ObjectKey key) {
+    private ReconcileResult claim(ObjectKey key) {
         var claim = claims.get(key);
         if (claim != null) {
             writer.carryOut(
-                    ClaimPlan.of(claim, users.needing(claim), users.ownerEnded(claim)), claim);
+                    ResourceClaimPlan.of(claim, users.needing(claim), users.ownerEnded(claim)), claim);
         }
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 }

@@ -1,14 +1,14 @@
 package dev.kaptan.controller.resourcequota;
 
-import dev.kaptan.api.model.quota.Amounts;
-import dev.kaptan.api.model.quota.Evaluator;
-import dev.kaptan.api.model.quota.Quota;
-import dev.kaptan.client.cache.Handler;
+import dev.kaptan.api.model.quota.QuotaEvaluator;
+import dev.kaptan.api.model.quota.QuotaState;
+import dev.kaptan.api.model.quota.ResourceAmounts;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
-import dev.kaptan.controller.dynamic.Discovery;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
@@ -44,23 +44,23 @@ public final class ResourceQuotaController implements ControlLoop {
     private static final Duration RESYNC = Duration.ofMinutes(5);
 
     private final ControllerContext context;
-    private final Trees trees;
-    private final Census census;
+    private final QuotaJsonConverter trees;
+    private final UsageCalculator census;
     private final Informer<ResourceQuota> quotas;
     private final Controller<ObjectKey> controller;
-    private final Map<ObjectKey, Charges> charges = new ConcurrentHashMap<>();
+    private final Map<ObjectKey, PendingQuotaCharges> charges = new ConcurrentHashMap<>();
 
     public ResourceQuotaController(ControllerContext shared) {
         var context = shared.of("resourcequota-controller");
         this.context = context;
-        trees = new Trees(context.client().getKubernetesSerialization());
+        trees = new QuotaJsonConverter(context.client().getKubernetesSerialization());
         controller = context.controllers().controller("resource_quota", WORKERS, this::reconcile);
         quotas = context.informers().of(ResourceQuota.class);
         census =
-                new Census(
+                new UsageCalculator(
                         trees,
-                        new CountedResources(
-                                new Discovery(new DynamicClient(context.client())),
+                        new ObjectCountInformers(
+                                new DiscoveryClient(new DynamicClient(context.client())),
                                 context.informers(),
                                 context.clock(),
                                 new ObjectListener()));
@@ -82,10 +82,10 @@ public final class ResourceQuotaController implements ControlLoop {
     }
 
     private <T extends HasMetadata> void measure(
-            String group, String plural, Class<T> type, UsageHandler.Change<T> change) {
+            String group, String plural, Class<T> type, QuotaUsageHandler.UpdateFilter<T> change) {
         var informer = context.informers().of(type);
-        var evaluator = Evaluator.of(group, plural);
-        informer.handle(new UsageHandler<>(evaluator, change, new ObjectListener()));
+        var evaluator = QuotaEvaluator.of(group, plural);
+        informer.handle(new QuotaUsageHandler<>(evaluator, change, new ObjectListener()));
         census.measure(evaluator, informer);
     }
 
@@ -108,35 +108,35 @@ public final class ResourceQuotaController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) throws InterruptedException {
+    private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
         var object = quotas.store().get(key);
         if (object == null) {
             charges.remove(key);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var now = context.clock().instant();
         var tree = trees.of(object);
-        var wanted = Quota.wanted(tree);
+        var wanted = QuotaState.wanted(tree);
         var counted = census.count(wanted, key.requiredNamespace(), now);
         if (counted == null) {
-            return Outcome.again(GATHER);
+            return ReconcileResult.again(GATHER);
         }
-        var known = Quota.enforced(tree);
-        var used = Charges.settle(counted, known.used(), charges(key).unsettled(now));
+        var known = QuotaState.enforced(tree);
+        var used = PendingQuotaCharges.settle(counted, known.used(), charges(key).unsettled(now));
         if (!known.hard().equals(wanted.hard()) || !known.used().equals(used)) {
             write(object, wanted.hard(), used);
         }
         if (!used.equals(counted)) {
-            return Outcome.again(Charges.SETTLED_AFTER);
+            return ReconcileResult.again(PendingQuotaCharges.SETTLED_AFTER);
         }
-        return Outcome.again(
+        return ReconcileResult.again(
                 counted.names().containsAll(wanted.hard().names())
                         ? RESYNC
-                        : CountedResources.DISCOVERY_EVERY);
+                        : ObjectCountInformers.DISCOVERY_EVERY);
     }
 
     /** Refused where the API server has charged the quota since: the new state is another event. */
-    private void write(ResourceQuota quota, Amounts hard, Amounts used) {
+    private void write(ResourceQuota quota, ResourceAmounts hard, ResourceAmounts used) {
         var written =
                 context.client()
                         .resource(
@@ -150,21 +150,21 @@ public final class ResourceQuotaController implements ControlLoop {
         charges(ObjectKey.of(quota)).wrote(written.getMetadata().getResourceVersion());
     }
 
-    private static Map<String, Quantity> quantities(Amounts amounts) {
+    private static Map<String, Quantity> quantities(ResourceAmounts amounts) {
         var quantities = new TreeMap<String, Quantity>();
         amounts.values()
                 .forEach((name, amount) -> quantities.put(name, new Quantity(amount.toString())));
         return quantities;
     }
 
-    private Charges charges(ObjectKey key) {
-        return charges.computeIfAbsent(key, absent -> new Charges());
+    private PendingQuotaCharges charges(ObjectKey key) {
+        return charges.computeIfAbsent(key, absent -> new PendingQuotaCharges());
     }
 
-    private final class ObjectListener implements UsageHandler.Listener {
+    private final class ObjectListener implements QuotaUsageHandler.UsageListener {
 
         @Override
-        public void arrived(Evaluator evaluator, HasMetadata object) {
+        public void arrived(QuotaEvaluator evaluator, HasMetadata object) {
             var limiting = quotas(object);
             if (limiting.isEmpty()) {
                 return;
@@ -174,7 +174,7 @@ public final class ResourceQuotaController implements ControlLoop {
             var usage = evaluator.usage(tree, now);
             for (var each : limiting) {
                 var quotaTree = trees.of(each);
-                var quota = Quota.enforced(quotaTree);
+                var quota = QuotaState.enforced(quotaTree);
                 if (quota.counts(evaluator, tree)) {
                     charges(ObjectKey.of(each))
                             .arrived(
@@ -182,8 +182,8 @@ public final class ResourceQuotaController implements ControlLoop {
                                     now,
                                     usage.only(quota.hard().names()::contains));
                     // Its charge may have been taken for lost, if it comes late.
-                    controller.queue().addAfter(ObjectKey.of(each), Charges.SETTLED_AFTER);
-                } else if (Quota.wanted(quotaTree).counts(evaluator, tree)) {
+                    controller.queue().addAfter(ObjectKey.of(each), PendingQuotaCharges.SETTLED_AFTER);
+                } else if (QuotaState.wanted(quotaTree).counts(evaluator, tree)) {
                     // Nobody has charged it, and the first count may miss it.
                     controller.queue().addAfter(ObjectKey.of(each), GATHER);
                 }
@@ -204,7 +204,7 @@ public final class ResourceQuotaController implements ControlLoop {
     }
 
     /** Notes what the API server charges, and has it counted once the objects must be there. */
-    private final class QuotaHandler implements Handler<ResourceQuota> {
+    private final class QuotaHandler implements InformerEventHandler<ResourceQuota> {
 
         /**
          * What was charged before this process looked may be for objects that are still to come.
@@ -223,19 +223,19 @@ public final class ResourceQuotaController implements ControlLoop {
             }
         }
 
-        private void charged(ResourceQuota quota, Amounts amounts) {
+        private void charged(ResourceQuota quota, ResourceAmounts amounts) {
             if (!amounts.isEmpty()) {
                 charges(ObjectKey.of(quota))
                         .charged(
                                 quota.getMetadata().getResourceVersion(),
                                 context.clock().instant(),
                                 amounts);
-                controller.queue().addAfter(ObjectKey.of(quota), Charges.SETTLED_AFTER);
+                controller.queue().addAfter(ObjectKey.of(quota), PendingQuotaCharges.SETTLED_AFTER);
             }
         }
 
-        private Amounts used(ResourceQuota quota) {
-            return Quota.enforced(trees.of(quota)).used();
+        private ResourceAmounts used(ResourceQuota quota) {
+            return QuotaState.enforced(trees.of(quota)).used();
         }
 
         @Override

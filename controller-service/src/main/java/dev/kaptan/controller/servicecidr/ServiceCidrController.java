@@ -1,11 +1,11 @@
 package dev.kaptan.controller.servicecidr;
 
-import dev.kaptan.client.cache.Handler;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.Store;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
@@ -49,7 +49,7 @@ public final class ServiceCidrController implements ControlLoop {
         var informer = context.informers().of(ServiceCIDR.class);
         ranges = informer.store();
         informer.handle(
-                Handler.onAny(range -> controller.queue().add(range.getMetadata().getName())));
+                InformerEventHandler.onAny(range -> controller.queue().add(range.getMetadata().getName())));
     }
 
     @Override
@@ -62,45 +62,45 @@ public final class ServiceCidrController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(String name) throws InterruptedException {
+    private ReconcileResult reconcile(String name) throws InterruptedException {
         var range = ranges.get(null, name);
         if (range == null) {
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var finalizers = new ArrayList<>(range.getMetadata().getFinalizers());
-        if (!Owners.terminating(range)) {
+        if (!OwnerReferences.terminating(range)) {
             if (!finalizers.contains(FINALIZER)) {
                 finalizers.add(FINALIZER);
                 write(range, "", Map.of(), finalizers);
-                return Outcome.done(); // its change brings it back
+                return ReconcileResult.done(); // its change brings it back
             }
             say(range, true);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
-        return finalizers.remove(FINALIZER) ? end(range, finalizers) : Outcome.done();
+        return finalizers.remove(FINALIZER) ? end(range, finalizers) : ReconcileResult.done();
     }
 
-    private Outcome end(ServiceCIDR range, List<String> finalizers) throws InterruptedException {
+    private ReconcileResult end(ServiceCIDR range, List<String> finalizers) throws InterruptedException {
         var addresses =
                 client.list(ADDRESSES).stream().map(each -> each.getMetadata().getName()).toList();
-        if (RangeUse.isNeeded(range, ranges.list(), addresses)) {
+        if (ServiceCidrUsage.isNeeded(range, ranges.list(), addresses)) {
             say(range, false);
-            return Outcome.again(NEXT_LOOK);
+            return ReconcileResult.again(NEXT_LOOK);
         }
-        var deleted = Times.parse(range.getMetadata().getDeletionTimestamp());
+        var deleted = ApiTimestamps.parse(range.getMetadata().getDeletionTimestamp());
         var left =
                 deleted == null
                         ? Duration.ZERO
                         : Duration.between(clock.instant(), deleted.plus(GRACE));
         if (left.isPositive()) {
-            return Outcome.again(left);
+            return ReconcileResult.again(left);
         }
         write(range, "", Map.of(), finalizers);
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
     private void say(ServiceCIDR range, boolean ready) throws InterruptedException {
-        var conditions = RangeUse.conditions(range, ready, clock.instant());
+        var conditions = ServiceCidrUsage.conditions(range, ready, clock.instant());
         if (conditions != null) {
             write(
                     range,

@@ -21,16 +21,16 @@ public final class ServicePorts {
      *
      * @param name of the Service's port, "" for the only one
      */
-    public record Resolved(String name, String protocol, int port, @Nullable String appProtocol) {}
+    public record ResolvedPort(String name, String protocol, int port, @Nullable String appProtocol) {}
 
     /** The ports that the Pod has; a named one that it lacks is left out. */
-    public static List<Resolved> on(Pod pod, Service service) {
-        var resolved = new ArrayList<Resolved>();
+    public static List<ResolvedPort> on(Pod pod, Service service) {
+        var resolved = new ArrayList<ResolvedPort>();
         for (var port : service.getSpec().getPorts()) {
             var number = number(pod, port);
             if (number != null) {
                 resolved.add(
-                        new Resolved(
+                        new ResolvedPort(
                                 port.getName() == null ? "" : port.getName(),
                                 protocol(port.getProtocol()),
                                 number,

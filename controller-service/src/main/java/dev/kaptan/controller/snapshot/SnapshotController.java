@@ -2,12 +2,12 @@ package dev.kaptan.controller.snapshot;
 
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.connect.PathSegments;
-import dev.kaptan.client.meta.Owners;
+import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.StorageClasses;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
-import dev.kaptan.controller.definition.BundledKinds;
-import dev.kaptan.controller.directory.NodeDirectories;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.crd.BundledCrds;
+import dev.kaptan.controller.directory.NodeDirectoryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.BuiltInObjects;
 import dev.kaptan.controller.loop.ControlLoop;
@@ -33,47 +33,47 @@ public final class SnapshotController implements ControlLoop {
     private static final int AT_NODES = 8;
     private static final Duration FIRST_LISTS = Duration.ofMillis(100);
 
-    private sealed interface Key {
+    private sealed interface SyncKey {
         /** The CRDs and the class: before anything else, and again after a deletion. */
-        record Kinds() implements Key {}
+        record CrdsKey() implements SyncKey {}
 
-        record OfSnapshot(ObjectKey key) implements Key {}
+        record SnapshotKey(ObjectKey key) implements SyncKey {}
 
-        record OfContent(ObjectKey key) implements Key {}
+        record ContentKey(ObjectKey key) implements SyncKey {}
     }
 
     private final ControllerContext context;
-    private final BundledKinds definitions;
+    private final BundledCrds definitions;
     private final DynamicClient client;
     private final SnapshotWriter writer;
-    private final NodeWork work;
-    private final Controller<Key> planner;
+    private final SnapshotNodeExecutor work;
+    private final Controller<SyncKey> planner;
     private final Controller<ObjectKey> nodes;
-    private volatile @Nullable SnapshotObjects objects;
+    private volatile @Nullable SnapshotInformers objects;
 
     public SnapshotController(ControllerContext shared) {
         var context = shared.of("kaptan-snapshot-controller", "snapshot-controller");
         this.context = context;
-        definitions = SnapshotKinds.definitions(context.client());
+        definitions = SnapshotApi.definitions(context.client());
         client = new DynamicClient(context.client());
         writer = new SnapshotWriter(client, context.events());
         work =
-                new NodeWork(
-                        new NodeDirectories(client),
+                new SnapshotNodeExecutor(
+                        new NodeDirectoryClient(client),
                         writer,
                         context.informers().of(Node.class).store(),
                         context.informers().of(PersistentVolume.class).store(),
                         context.clock());
         planner = context.controllers().controller("volume_snapshot", 1, this::reconcile);
         nodes = context.controllers().controller("snapshot_node", AT_NODES, this::askNode);
-        definitions.afterDeletion(context.informers(), planner.queue(), new Key.Kinds());
+        definitions.afterDeletion(context.informers(), planner.queue(), new SyncKey.CrdsKey());
     }
 
     @Override
     public void start() {
         planner.start();
         nodes.start();
-        planner.queue().add(new Key.Kinds());
+        planner.queue().add(new SyncKey.CrdsKey());
     }
 
     @Override
@@ -82,53 +82,53 @@ public final class SnapshotController implements ControlLoop {
         nodes.close();
     }
 
-    private Outcome reconcile(Key key) throws InterruptedException {
+    private ReconcileResult reconcile(SyncKey key) throws InterruptedException {
         return switch (key) {
-            case Key.Kinds kinds -> begin();
-            case Key.OfSnapshot(var snapshot) -> snapshot(snapshot);
-            case Key.OfContent(var content) -> content(content);
+            case SyncKey.CrdsKey kinds -> begin();
+            case SyncKey.SnapshotKey(var snapshot) -> snapshot(snapshot);
+            case SyncKey.ContentKey(var content) -> content(content);
         };
     }
 
-    private Outcome begin() throws InterruptedException {
+    private ReconcileResult begin() throws InterruptedException {
         if (!definitions.ensure()) {
-            return Outcome.retry(); // ever more rarely: somebody may have closed a definition
+            return ReconcileResult.retry(); // ever more rarely: somebody may have closed a definition
         }
-        var classes = context.informers().of(SnapshotKinds.resource(SnapshotKinds.CLASSES));
+        var classes = context.informers().of(SnapshotApi.resource(SnapshotApi.CLASSES));
         if (objects == null) {
-            BuiltInObjects.afterDeletion(classes, CLASS::equals, planner.queue(), new Key.Kinds());
+            BuiltInObjects.afterDeletion(classes, CLASS::equals, planner.queue(), new SyncKey.CrdsKey());
             objects =
-                    new SnapshotObjects(
+                    new SnapshotInformers(
                             context.informers(),
-                            key -> planner.queue().add(new Key.OfSnapshot(key)),
-                            key -> planner.queue().add(new Key.OfContent(key)));
+                            key -> planner.queue().add(new SyncKey.SnapshotKey(key)),
+                            key -> planner.queue().add(new SyncKey.ContentKey(key)));
         }
         if (!classes.synced()) {
-            return Outcome.again(FIRST_LISTS);
+            return ReconcileResult.again(FIRST_LISTS);
         }
         ensureClass(classes.store().list().stream().noneMatch(SnapshotController::isDefault));
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
     /** Each driver has a default class of its own. */
     private static boolean isDefault(GenericKubernetesResource snapshotClass) {
-        return NodeDirectories.DRIVER.equals(snapshotClass.get("driver"))
+        return NodeDirectoryClient.DRIVER.equals(snapshotClass.get("driver"))
                 && "true"
                         .equals(
                                 StorageClasses.annotation(
-                                        snapshotClass, SnapshotKinds.DEFAULT_CLASS));
+                                        snapshotClass, SnapshotApi.DEFAULT_CLASS));
     }
 
     /** An existing class is never changed. */
     private void ensureClass(boolean asDefault) throws InterruptedException {
-        var classes = SnapshotKinds.API + "/" + SnapshotKinds.CLASSES;
+        var classes = SnapshotApi.API + "/" + SnapshotApi.CLASSES;
         if (client.get(classes + "/" + CLASS) != null) {
             return;
         }
         var made =
                 Map.of(
                         "apiVersion",
-                        SnapshotKinds.GROUP + "/" + SnapshotKinds.VERSION,
+                        SnapshotApi.GROUP + "/" + SnapshotApi.VERSION,
                         "kind",
                         "VolumeSnapshotClass",
                         "metadata",
@@ -136,71 +136,71 @@ public final class SnapshotController implements ControlLoop {
                                 "name",
                                 CLASS,
                                 "annotations",
-                                asDefault ? Map.of(SnapshotKinds.DEFAULT_CLASS, "true") : Map.of()),
+                                asDefault ? Map.of(SnapshotApi.DEFAULT_CLASS, "true") : Map.of()),
                         "driver",
-                        NodeDirectories.DRIVER,
+                        NodeDirectoryClient.DRIVER,
                         "deletionPolicy",
                         "Delete");
-        writer.create(SnapshotKinds.CLASSES, made);
+        writer.create(SnapshotApi.CLASSES, made);
     }
 
-    private Outcome snapshot(ObjectKey key) throws InterruptedException {
+    private ReconcileResult snapshot(ObjectKey key) throws InterruptedException {
         var known = objects;
         if (known == null || !known.synced()) {
-            return Outcome.again(FIRST_LISTS);
+            return ReconcileResult.again(FIRST_LISTS);
         }
         var view = known.view(key, context.clock().instant());
         if (view == null) {
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         return hidesContent(view)
-                ? Outcome.again(FIRST_LISTS)
+                ? ReconcileResult.again(FIRST_LISTS)
                 : carryOut(SnapshotPlanner.plan(view));
     }
 
     /** The mirror may not show yet what the last step made, which must not be left behind. */
-    private boolean hidesContent(SnapshotView view) throws InterruptedException {
+    private boolean hidesContent(SnapshotSyncState view) throws InterruptedException {
         var snapshot = view.snapshot();
-        var contents = SnapshotKinds.API + "/" + SnapshotKinds.CONTENTS + "/";
+        var contents = SnapshotApi.API + "/" + SnapshotApi.CONTENTS + "/";
         return view.content() == null
                 && snapshot.preparedContent() == null
                 && snapshot.isGuarded()
-                && Owners.terminating(snapshot.object())
+                && OwnerReferences.terminating(snapshot.object())
                 && client.get(contents + PathSegments.encode(snapshot.contentName())) != null;
     }
 
-    private Outcome content(ObjectKey key) throws InterruptedException {
+    private ReconcileResult content(ObjectKey key) throws InterruptedException {
         return carryOut(plan(key));
     }
 
-    private List<Step> plan(ObjectKey key) {
+    private List<SnapshotStep> plan(ObjectKey key) {
         var known = objects;
         var content = known == null ? null : known.content(key);
-        return content == null ? List.of() : ContentPlanner.plan(content);
+        return content == null ? List.of() : SnapshotContentPlanner.plan(content);
     }
 
-    private Outcome carryOut(List<Step> steps) throws InterruptedException {
-        var outcome = Outcome.done();
+    private ReconcileResult carryOut(List<SnapshotStep> steps) throws InterruptedException {
+        var outcome = ReconcileResult.done();
         for (var step : steps) {
             switch (step) {
-                case Step.Patch patch -> writer.patch(patch);
-                case Step.Create(var made) -> writer.create(SnapshotKinds.CONTENTS, made);
-                case Step.Delete delete -> writer.delete(delete);
-                case Step.Tell tell -> writer.tell(tell);
-                case Step.Retry retry -> outcome = Outcome.retry();
-                case Step.AtNode waiting ->
+                case SnapshotStep.Patch patch -> writer.patch(patch);
+                case SnapshotStep.Create(var made) -> writer.create(SnapshotApi.CONTENTS, made);
+                case SnapshotStep.Delete delete -> writer.delete(delete);
+                case SnapshotStep.RecordEvent tell -> writer.tell(tell);
+                case SnapshotStep.Retry retry -> outcome = ReconcileResult.retry();
+                case SnapshotStep.NodeStep waiting ->
                         nodes.queue().add(ObjectKey.of(waiting.content().object()));
             }
         }
         return outcome;
     }
 
-    private Outcome askNode(ObjectKey key) throws InterruptedException {
+    private ReconcileResult askNode(ObjectKey key) throws InterruptedException {
         for (var step : plan(key)) {
-            if (step instanceof Step.AtNode waiting) {
+            if (step instanceof SnapshotStep.NodeStep waiting) {
                 return work.carryOut(waiting);
             }
         }
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.controller.snapshot;
 
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.References;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.controller.directory.Handle;
-import dev.kaptan.controller.directory.NodeDirectories;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.ObjectReferences;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.controller.directory.DirectoryHandle;
+import dev.kaptan.controller.directory.NodeDirectoryClient;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 
@@ -27,23 +27,23 @@ final class SnapshotPlanner {
 
     private SnapshotPlanner() {}
 
-    static List<Step> plan(SnapshotView view) {
+    static List<SnapshotStep> plan(SnapshotSyncState view) {
         if (!view.isOurs()) {
             return List.of();
         }
-        if (Owners.terminating(view.snapshot().object())) {
-            return SnapshotRemoval.plan(view);
+        if (OwnerReferences.terminating(view.snapshot().object())) {
+            return SnapshotDeletionPlanner.plan(view);
         }
         var content = view.content();
         if (content == null && view.snapshot().boundContent() != null) {
             // Another one would show what the volume holds by now.
-            return SnapshotFailure.of(
+            return SnapshotErrors.of(
                     view, "SnapshotContentMissing", "VolumeSnapshotContent is missing");
         }
         if (view.snapshot().isReady() && content != null) {
             return content.isBoundTo(view.snapshot())
-                    ? SnapshotRemoval.releaseClaim(view)
-                    : SnapshotFailure.of(
+                    ? SnapshotDeletionPlanner.releaseClaim(view)
+                    : SnapshotErrors.of(
                             view,
                             "SnapshotMisbound",
                             "VolumeSnapshotContent is not bound to the VolumeSnapshot correctly");
@@ -55,34 +55,34 @@ final class SnapshotPlanner {
         return view.snapshot().preparedContent() == null ? taken(view) : prepared(view);
     }
 
-    private static List<Step> guards(SnapshotView view) {
+    private static List<SnapshotStep> guards(SnapshotSyncState view) {
         var object = view.snapshot().object();
         var finalizers = new ArrayList<>(object.getMetadata().getFinalizers());
-        if (!finalizers.contains(SnapshotKinds.AS_SOURCE)) {
-            finalizers.add(SnapshotKinds.AS_SOURCE);
+        if (!finalizers.contains(SnapshotApi.AS_SOURCE)) {
+            finalizers.add(SnapshotApi.AS_SOURCE);
         }
         var content = view.content();
         if (content != null
                 && content.deletesData()
                 && content.isFor(view.snapshot())
-                && !finalizers.contains(SnapshotKinds.BOUND)) {
-            finalizers.add(SnapshotKinds.BOUND);
+                && !finalizers.contains(SnapshotApi.BOUND)) {
+            finalizers.add(SnapshotApi.BOUND);
         }
         return finalizers.size() == object.getMetadata().getFinalizers().size()
                 ? List.of()
-                : List.of(Step.Patch.ofFinalizers(object, finalizers));
+                : List.of(SnapshotStep.Patch.ofFinalizers(object, finalizers));
     }
 
     /** Binds the content that somebody has prepared, if it is meant for this snapshot. */
-    private static List<Step> prepared(SnapshotView view) {
+    private static List<SnapshotStep> prepared(SnapshotSyncState view) {
         var snapshot = view.snapshot();
         var content = view.content();
         if (content == null) {
-            return SnapshotFailure.of(
+            return SnapshotErrors.of(
                     view, "SnapshotContentMissing", "VolumeSnapshotContent is missing");
         }
         if (content.preparedHandle() == null) {
-            return SnapshotFailure.of(
+            return SnapshotErrors.of(
                     view,
                     "SnapshotContentMismatch",
                     "VolumeSnapshotContent is dynamically provisioned while expecting a"
@@ -97,21 +97,21 @@ final class SnapshotPlanner {
             if (snapshot.className() != null) {
                 spec.put("volumeSnapshotClassName", snapshot.className());
             }
-            return List.of(new Step.Patch(content.object(), false, Map.of("spec", spec)));
+            return List.of(new SnapshotStep.Patch(content.object(), false, Map.of("spec", spec)));
         }
         return shown(snapshot, content);
     }
 
-    private static List<Step> misbound(SnapshotView view, Content content) {
-        return SnapshotFailure.of(
+    private static List<SnapshotStep> misbound(SnapshotSyncState view, SnapshotContentView content) {
+        return SnapshotErrors.of(
                 view,
                 "SnapshotContentMisbound",
                 "VolumeSnapshotContent [%s] is bound to a different snapshot"
                         .formatted(content.name()));
     }
 
-    private static Map<String, String> reference(Snapshot snapshot) {
-        var to = References.toVersion(snapshot.object());
+    private static Map<String, String> reference(VolumeSnapshotView snapshot) {
+        var to = ObjectReferences.toVersion(snapshot.object());
         return Map.of(
                 "apiVersion", to.getApiVersion(),
                 "kind", to.getKind(),
@@ -121,7 +121,7 @@ final class SnapshotPlanner {
                 "resourceVersion", to.getResourceVersion());
     }
 
-    private static List<Step> taken(SnapshotView view) {
+    private static List<SnapshotStep> taken(SnapshotSyncState view) {
         var content = view.content();
         if (content != null) {
             return content.volume() != null && content.isBoundTo(view.snapshot())
@@ -133,18 +133,18 @@ final class SnapshotPlanner {
         }
         var named = view.namedClass();
         if (named == null) {
-            return SnapshotFailure.of(
+            return SnapshotErrors.of(
                     view,
                     "GetSnapshotClassFailed",
                     "Failed to get snapshot class with error volumesnapshotclass.%s \"%s\" not found"
-                            .formatted(SnapshotKinds.GROUP, view.snapshot().className()));
+                            .formatted(SnapshotApi.GROUP, view.snapshot().className()));
         }
         return begun(view, named);
     }
 
-    private static List<Step> defaultClass(SnapshotView view) {
+    private static List<SnapshotStep> defaultClass(SnapshotSyncState view) {
         var defaults = view.defaultClasses();
-        var problem = SnapshotFailure.ofClaim(view);
+        var problem = SnapshotErrors.ofClaim(view);
         if (problem == null && defaults.size() != 1) {
             problem =
                     defaults.isEmpty()
@@ -152,40 +152,40 @@ final class SnapshotPlanner {
                             : defaults.size() + " default snapshot classes were found";
         }
         if (problem != null) {
-            return SnapshotFailure.of(
+            return SnapshotErrors.of(
                     view,
                     "SetDefaultSnapshotClassFailed",
                     "Failed to set default snapshot class with error " + problem);
         }
         var name = defaults.getFirst().getMetadata().getName();
         return List.of(
-                new Step.Patch(
+                new SnapshotStep.Patch(
                         view.snapshot().object(),
                         false,
                         Map.of("spec", Map.of("volumeSnapshotClassName", name))));
     }
 
     /** The claim must stay until its copy is whole. */
-    private static List<Step> begun(SnapshotView view, GenericKubernetesResource snapshotClass) {
-        var problem = SnapshotFailure.ofCreation(view);
+    private static List<SnapshotStep> begun(SnapshotSyncState view, GenericKubernetesResource snapshotClass) {
+        var problem = SnapshotErrors.ofCreation(view);
         var claim = view.claim();
         var volume = view.volume();
         var node = view.node();
         if (problem != null || claim == null || volume == null || node == null) {
-            return SnapshotFailure.of(
+            return SnapshotErrors.of(
                     view,
                     "SnapshotContentCreationFailed",
                     "Failed to create snapshot content with error " + problem);
         }
-        if (!claim.getMetadata().getFinalizers().contains(SnapshotKinds.CLAIM)) {
+        if (!claim.getMetadata().getFinalizers().contains(SnapshotApi.CLAIM)) {
             var finalizers = new ArrayList<>(claim.getMetadata().getFinalizers());
-            finalizers.add(SnapshotKinds.CLAIM);
-            return List.of(Step.Patch.ofFinalizers(claim, finalizers));
+            finalizers.add(SnapshotApi.CLAIM);
+            return List.of(SnapshotStep.Patch.ofFinalizers(claim, finalizers));
         }
-        var handle = new Handle(node, volume.getMetadata().getName());
+        var handle = new DirectoryHandle(node, volume.getMetadata().getName());
         return List.of(
-                new Step.Create(content(view.snapshot(), snapshotClass, handle)),
-                new Step.Tell(
+                new SnapshotStep.Create(content(view.snapshot(), snapshotClass, handle)),
+                new SnapshotStep.RecordEvent(
                         view.snapshot().object(),
                         false,
                         "CreatingSnapshot",
@@ -194,10 +194,10 @@ final class SnapshotPlanner {
     }
 
     private static Map<String, Object> content(
-            Snapshot snapshot, GenericKubernetesResource snapshotClass, Handle volume) {
+            VolumeSnapshotView snapshot, GenericKubernetesResource snapshotClass, DirectoryHandle volume) {
         return Map.of(
                 "apiVersion",
-                SnapshotKinds.GROUP + "/" + SnapshotKinds.VERSION,
+                SnapshotApi.GROUP + "/" + SnapshotApi.VERSION,
                 "kind",
                 "VolumeSnapshotContent",
                 "metadata",
@@ -205,13 +205,13 @@ final class SnapshotPlanner {
                         "name",
                         snapshot.contentName(),
                         "finalizers",
-                        List.of(SnapshotKinds.CONTENT)),
+                        List.of(SnapshotApi.CONTENT)),
                 "spec",
                 Map.of(
                         "deletionPolicy",
                         Objects.requireNonNull(snapshotClass.get("deletionPolicy")),
                         "driver",
-                        NodeDirectories.DRIVER,
+                        NodeDirectoryClient.DRIVER,
                         "source",
                         Map.of("volumeHandle", volume.toString()),
                         "sourceVolumeMode",
@@ -223,15 +223,15 @@ final class SnapshotPlanner {
     }
 
     /** Has the snapshot say what its content says. */
-    private static List<Step> shown(Snapshot snapshot, Content content) {
+    private static List<SnapshotStep> shown(VolumeSnapshotView snapshot, SnapshotContentView content) {
         var status = new LinkedHashMap<String, @Nullable Object>();
-        var steps = new ArrayList<Step>();
+        var steps = new ArrayList<SnapshotStep>();
         if (snapshot.boundContent() == null) {
             status.put("boundVolumeSnapshotContentName", content.name());
         }
         var time = content.creationTime();
         if (time != null && snapshot.object().get("status", "creationTime") == null) {
-            status.put("creationTime", Times.seconds(Instant.ofEpochSecond(0, time)));
+            status.put("creationTime", ApiTimestamps.seconds(Instant.ofEpochSecond(0, time)));
             steps.add(
                     told(
                             snapshot,
@@ -252,13 +252,13 @@ final class SnapshotPlanner {
             status.put("error", content.error());
         }
         if (!status.isEmpty()) {
-            steps.addFirst(new Step.Patch(snapshot.object(), true, Map.of("status", status)));
+            steps.addFirst(new SnapshotStep.Patch(snapshot.object(), true, Map.of("status", status)));
         }
         return steps;
     }
 
-    private static Step told(Snapshot snapshot, String reason, String what) {
-        return new Step.Tell(
+    private static SnapshotStep told(VolumeSnapshotView snapshot, String reason, String what) {
+        return new SnapshotStep.RecordEvent(
                 snapshot.object(),
                 false,
                 reason,

@@ -22,7 +22,7 @@ final class SnapshotWriter {
         this.events = events;
     }
 
-    void patch(Step.Patch patch) throws InterruptedException {
+    void patch(SnapshotStep.Patch patch) throws InterruptedException {
         var body = new HashMap<String, Object>(patch.change());
         var metadata = new HashMap<String, Object>();
         if (body.get("metadata") instanceof Map<?, ?> changed) {
@@ -40,7 +40,7 @@ final class SnapshotWriter {
     void create(String plural, Map<String, ?> object) throws InterruptedException {
         try {
             var made =
-                    client.exchange("POST", SnapshotKinds.API + "/" + plural, client.json(object));
+                    client.exchange("POST", SnapshotApi.API + "/" + plural, client.json(object));
         } catch (KubernetesClientException refused) {
             if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw refused;
@@ -49,7 +49,7 @@ final class SnapshotWriter {
     }
 
     /** Of that uid alone: another one may have its name by now. */
-    void delete(Step.Delete step) throws InterruptedException {
+    void delete(SnapshotStep.Delete step) throws InterruptedException {
         var object = step.content().object();
         client.delete(
                 path(object),
@@ -63,7 +63,7 @@ final class SnapshotWriter {
                                 Map.of("uid", object.getMetadata().getUid()))));
     }
 
-    void tell(Step.Tell step) {
+    void tell(SnapshotStep.RecordEvent step) {
         if (step.warning()) {
             events.warning(step.object(), step.reason(), step.message());
         } else {
@@ -79,6 +79,6 @@ final class SnapshotWriter {
         }
         var plural = object.getKind().toLowerCase(Locale.ROOT) + "s";
         var folder = meta.getNamespace() == null ? "" : "/namespaces/" + meta.getNamespace();
-        return SnapshotKinds.API + folder + "/" + plural + "/" + meta.getName();
+        return SnapshotApi.API + folder + "/" + plural + "/" + meta.getName();
     }
 }

@@ -1,19 +1,19 @@
 package dev.kaptan.controller.statefulset;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Selectors;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.ownership.OwnedPods;
-import dev.kaptan.controller.ownership.Written;
-import dev.kaptan.controller.pods.FailedPods;
-import dev.kaptan.controller.pods.RefusedPods;
-import dev.kaptan.controller.revisions.RevisionHistory;
+import dev.kaptan.controller.ownership.PodWriteResult;
+import dev.kaptan.controller.pods.FailedPodBackoff;
+import dev.kaptan.controller.pods.RejectedPodBackoff;
+import dev.kaptan.controller.revisions.ControllerRevisionHistory;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -36,9 +36,9 @@ public final class StatefulSetController implements ControlLoop {
     private final ControllerContext context;
     private final Informer<StatefulSet> sets;
     private final OwnedPods<StatefulSet> pods;
-    private final RevisionHistory history;
-    private final SetClaims claims;
-    private final FailedPods refused = new FailedPods();
+    private final ControllerRevisionHistory history;
+    private final StatefulSetPvcControl claims;
+    private final FailedPodBackoff refused = new FailedPodBackoff();
     private final Controller<ObjectKey> controller;
 
     public StatefulSetController(ControllerContext shared) {
@@ -46,21 +46,21 @@ public final class StatefulSetController implements ControlLoop {
         this.context = context;
         controller = context.controllers().controller("statefulset", WORKERS, this::reconcile);
         sets = context.informers().of(StatefulSet.class);
-        history = new RevisionHistory(context);
-        claims = new SetClaims(context);
+        history = new ControllerRevisionHistory(context);
+        claims = new StatefulSetPvcControl(context);
         pods =
                 new OwnedPods<>(
                         context,
-                        new OwnedPods.Custom<>(
+                        new OwnedPods.OwnerKind<>(
                                 StatefulSet.class,
                                 set -> set.getSpec().getSelector(),
                                 null,
-                                new SetWording()),
+                                new StatefulSetEventMessages()),
                         controller.queue());
-        sets.handle(Handler.onAny(set -> controller.queue().add(ObjectKey.of(set))));
+        sets.handle(InformerEventHandler.onAny(set -> controller.queue().add(ObjectKey.of(set))));
         context.informers()
                 .of(PersistentVolumeClaim.class)
-                .handle(Handler.onDeleted(this::claimGone));
+                .handle(InformerEventHandler.onDeleted(this::claimGone));
     }
 
     @Override
@@ -73,22 +73,22 @@ public final class StatefulSetController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) throws InterruptedException {
+    private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
         var set = sets.store().get(key);
         if (set == null) {
             pods.forget(key);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var selector = set.getSpec().getSelector();
         // A set that is deleted without its dependents must not take its claims back, nor replace
         // its revision: the first would delete data, the second would restart Pods later.
-        if (Selectors.isEmpty(selector) || Owners.terminating(set)) {
-            return Outcome.done();
+        if (LabelSelectors.isEmpty(selector) || OwnerReferences.terminating(set)) {
+            return ReconcileResult.done();
         }
         boolean settled = pods.settled(key);
         var owned =
-                pods.claim(set, pod -> Ordinal.of(set, pod) != Ordinal.NONE).stream()
-                        .filter(pod -> Ordinal.of(set, pod) != Ordinal.NONE)
+                pods.claim(set, pod -> PodOrdinal.of(set, pod) != PodOrdinal.NONE).stream()
+                        .filter(pod -> PodOrdinal.of(set, pod) != PodOrdinal.NONE)
                         .toList();
         var known = history.claim(set, selector);
         var before = set.getStatus() == null ? new StatefulSetStatus() : set.getStatus();
@@ -101,33 +101,33 @@ public final class StatefulSetController implements ControlLoop {
                         .findFirst()
                         .orElse(update);
         var state =
-                new SetState(set, owned, name(current), name(update), context.clock().instant());
-        var plan = patient(SetPlanner.plan(state), state);
+                new StatefulSetSnapshot(set, owned, name(current), name(update), context.clock().instant());
+        var plan = patient(StatefulSetPlanner.plan(state), state);
         var status = plan.status();
         if (newest.collisions() > 0) {
             status.setCollisionCount(newest.collisions());
         }
-        var written = settled ? carryOut(state, plan, current) : Written.nothing();
+        var written = settled ? carryOut(state, plan, current) : PodWriteResult.nothing();
         if (!status.equals(before)) {
             context.client()
                     .resource(new StatefulSetBuilder(set).withStatus(status).build())
                     .updateStatus();
         }
         history.truncate(
-                known, live(state), SetState.or(set.getSpec().getRevisionHistoryLimit(), 10));
+                known, live(state), StatefulSetSnapshot.or(set.getSpec().getRevisionHistoryLimit(), 10));
         if (written.failure() != null) {
             throw written.failure();
         }
-        return plan.lookAgain() == null ? Outcome.done() : Outcome.again(plan.lookAgain());
+        return plan.lookAgain() == null ? ReconcileResult.done() : ReconcileResult.again(plan.lookAgain());
     }
 
     /** The successor of a Pod that its node refused waits longer from one to the next. */
-    private Plan patient(Plan plan, SetState state) {
+    private StatefulSetPlan patient(StatefulSetPlan plan, StatefulSetSnapshot state) {
         var delete = new ArrayList<Pod>();
         var wait = plan.lookAgain();
         for (var pod : plan.delete()) {
             var left =
-                    RefusedPods.isRefused(pod)
+                    RejectedPodBackoff.isRefused(pod)
                             ? refused.left(state.set(), pod.getMetadata().getName(), state.now())
                             : Duration.ZERO;
             if (left.isZero()) {
@@ -136,20 +136,20 @@ public final class StatefulSetController implements ControlLoop {
                 wait = left;
             }
         }
-        return new Plan(delete, plan.create(), plan.status(), wait);
+        return new StatefulSetPlan(delete, plan.create(), plan.status(), wait);
     }
 
     private static String name(ControllerRevision revision) {
         return revision.getMetadata().getName();
     }
 
-    private static Set<String> live(SetState state) {
+    private static Set<String> live(StatefulSetSnapshot state) {
         var live = new HashSet<String>(List.of(state.current(), state.update()));
-        state.pods().forEach(pod -> live.add(SetState.revision(pod)));
+        state.pods().forEach(pod -> live.add(StatefulSetSnapshot.revision(pod)));
         return live;
     }
 
-    private Written carryOut(SetState state, Plan plan, ControllerRevision current)
+    private PodWriteResult carryOut(StatefulSetSnapshot state, StatefulSetPlan plan, ControllerRevision current)
             throws InterruptedException {
         var set = state.set();
         claims.retain(state);
@@ -167,7 +167,7 @@ public final class StatefulSetController implements ControlLoop {
                                     name.equals(state.update())
                                             ? set.getSpec().getTemplate()
                                             : history.template(current);
-                            return SetPod.make(set, template, name, ordinal);
+                            return StatefulSetPodFactory.make(set, template, name, ordinal);
                         })
                         .toList();
         return pods.writer().create(set, wanted);
@@ -175,7 +175,7 @@ public final class StatefulSetController implements ControlLoop {
 
     /** Gives an adopted Pod the labels that it would have been made with. */
     private void identify(StatefulSet set, Pod pod) {
-        var wanted = SetPod.identity(pod.getMetadata().getName(), Ordinal.of(set, pod));
+        var wanted = StatefulSetPodFactory.identity(pod.getMetadata().getName(), PodOrdinal.of(set, pod));
         var labels = pod.getMetadata().getLabels();
         if (labels == null || !labels.entrySet().containsAll(wanted.entrySet())) {
             context.client()

@@ -1,16 +1,16 @@
 package dev.kaptan.controller.tainteviction;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Index;
+import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.pods.DisruptionTarget;
+import dev.kaptan.controller.pods.DisruptionTargetCondition;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -33,16 +33,16 @@ public final class TaintEvictionController implements ControlLoop {
     private final Controller<ObjectKey> controller;
 
     /** Pods beside taints that they tolerate for a while. */
-    private final Map<ObjectKey, Seen> beside = new ConcurrentHashMap<>();
+    private final Map<ObjectKey, FirstSeen> beside = new ConcurrentHashMap<>();
 
-    private record Seen(String uid, Instant since) {}
+    private record FirstSeen(String uid, Instant since) {}
 
     public TaintEvictionController(ControllerContext shared) {
         var context = shared.of("node-controller", "taint-eviction-controller");
         this.context = context;
         controller = context.controllers().controller("taint_eviction", WORKERS, this::reconcile);
         nodes = context.informers().of(Node.class);
-        pods = context.informers().of(Pod.class).index(Index.podsByNode());
+        pods = context.informers().of(Pod.class).index(CacheIndex.podsByNode());
         nodes.handle(new NodeHandler());
         pods.handle(new PodHandler());
     }
@@ -57,12 +57,12 @@ public final class TaintEvictionController implements ControlLoop {
         controller.close();
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         var pod = pods.store().get(key);
         var node = pod == null ? null : nodes.store().get(null, nodeName(pod));
-        if (pod == null || node == null || Owners.terminating(pod) || noExecute(node).isEmpty()) {
+        if (pod == null || node == null || OwnerReferences.terminating(pod) || noExecute(node).isEmpty()) {
             beside.remove(key);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var now = context.controllers().steadyClock().instant();
         var uid = pod.getMetadata().getUid();
@@ -72,18 +72,18 @@ public final class TaintEvictionController implements ControlLoop {
                                 (same, known) ->
                                         known != null && known.uid().equals(uid)
                                                 ? known
-                                                : new Seen(uid, now))
+                                                : new FirstSeen(uid, now))
                         .since();
-        var due = Eviction.dueAt(pod, noExecute(node), since);
+        var due = TaintEvictionDeadline.dueAt(pod, noExecute(node), since);
         if (due == null) {
             beside.remove(key);
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         if (due.isAfter(now)) {
-            return Outcome.again(Duration.between(now, due));
+            return ReconcileResult.again(Duration.between(now, due));
         }
         evict(pod);
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
     private void evict(Pod pod) {
@@ -92,12 +92,12 @@ public final class TaintEvictionController implements ControlLoop {
                         pod,
                         "TaintManagerEviction",
                         "Marking for deletion Pod " + ObjectKey.of(pod));
-        DisruptionTarget.mark(
+        DisruptionTargetCondition.mark(
                 context.client(),
                 pod,
                 "DeletionByTaintManager",
                 "Taint manager: deleting due to NoExecute taint",
-                Times.seconds(context.clock().instant()));
+                ApiTimestamps.seconds(context.clock().instant()));
         context.client().resource(pod).delete();
     }
 
@@ -113,7 +113,7 @@ public final class TaintEvictionController implements ControlLoop {
                         .toList();
     }
 
-    private final class NodeHandler implements Handler<Node> {
+    private final class NodeHandler implements InformerEventHandler<Node> {
         @Override
         public void added(Node node) {
             if (!noExecute(node).isEmpty()) {
@@ -133,12 +133,12 @@ public final class TaintEvictionController implements ControlLoop {
 
         private void wake(Node node) {
             pods.store()
-                    .by(Index.NODE, node.getMetadata().getName())
+                    .by(CacheIndex.NODE, node.getMetadata().getName())
                     .forEach(pod -> controller.queue().add(ObjectKey.of(pod)));
         }
     }
 
-    private final class PodHandler implements Handler<Pod> {
+    private final class PodHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {
             if (!nodeName(pod).isEmpty()) {

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.aggregation;
 
+import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.pods.UpstreamTable;
 
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 
@@ -21,7 +21,7 @@ class UpstreamAggregationTest {
 
     @TestFactory
     Stream<DynamicTest> addsRulesUp() {
-        return UpstreamTable.cases("rbac-aggregation.json")
+        return UpstreamTestData.cases("rbac-aggregation.json")
                 .filter(row -> !row.get("title").equals(INVALID))
                 .map(row ->
                         DynamicTest.dynamicTest(
@@ -31,7 +31,7 @@ class UpstreamAggregationTest {
                                             ((List<?>) row.get("clusterRoles"))
                                                     .stream()
                                                             .map(role ->
-                                                                    UpstreamTable.as(
+                                                                    UpstreamTestData.as(
                                                                             role,
                                                                             ClusterRole.class))
                                                             .toList();
@@ -42,7 +42,7 @@ class UpstreamAggregationTest {
                                                         ? List.of()
                                                         : answer.get("rules");
                                         var role =
-                                                UpstreamTable.as(
+                                                UpstreamTestData.as(
                                                         Map.of("rules", expected),
                                                         ClusterRole.class);
                                         assertThat(rules).isEqualTo(role.getRules());

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.attachdetach;
 
-import dev.kaptan.client.volume.CsiNames;
+import dev.kaptan.client.volume.CsiVolumeNames;
 
 import io.fabric8.kubernetes.api.model.AttachedVolume;
 import io.fabric8.kubernetes.api.model.Node;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
 
 /** A volume with its nodes and Pods, and an attacher that does at once what it is asked for. */
 final class AttachmentModel {
-    private static final String NAME = CsiNames.inStatus("d", "h");
+    private static final String NAME = CsiVolumeNames.inStatus("d", "h");
 
     boolean attaches = true;
     private final PersistentVolume volume;
@@ -52,7 +52,7 @@ final class AttachmentModel {
 
     AttachmentModel node(String name) {
         unmanaged(name);
-        nodes.get(name).getMetadata().setAnnotations(Map.of(CsiNames.MANAGED, "true"));
+        nodes.get(name).getMetadata().setAnnotations(Map.of(CsiVolumeNames.MANAGED, "true"));
         return this;
     }
 
@@ -158,7 +158,7 @@ final class AttachmentModel {
             }
         });
         return AttachmentPlanner.plan(
-                new AttachmentView(
+                new VolumeAttachState(
                         volume, attaches, List.copyOf(attachments.values()), users, nodes, idle));
     }
 
@@ -168,20 +168,20 @@ final class AttachmentModel {
         for (int round = 0; round < 10; round++) {
             var steps = plan().steps();
             steps.forEach(step -> done.add(carryOut(step)));
-            if (steps.stream().allMatch(Step.Tell.class::isInstance)) {
+            if (steps.stream().allMatch(AttachmentStep.WarnPod.class::isInstance)) {
                 return done.stream().distinct().toList();
             }
         }
         throw new AssertionError("no end of " + done);
     }
 
-    private String carryOut(Step step) {
+    private String carryOut(AttachmentStep step) {
         return switch (step) {
-            case Step.Attach(var node) -> {
+            case AttachmentStep.Attach(var node) -> {
                 attachments.put(node, attachment(node));
                 yield "attach " + node;
             }
-            case Step.Announce(var node, var users) -> {
+            case AttachmentStep.MarkAttached(var node, var users) -> {
                 announce(node, List.of(new AttachedVolume("", NAME)));
                 yield "announce %s to %s"
                         .formatted(
@@ -192,7 +192,7 @@ final class AttachmentModel {
                                                 .map(pod -> pod.getMetadata().getName())
                                                 .toList()));
             }
-            case Step.Detach(var attachment, var forced) -> {
+            case AttachmentStep.Detach(var attachment, var forced) -> {
                 var node = attachment.getSpec().getNodeName();
                 attachments.remove(node);
                 if (nodes.containsKey(node)) {
@@ -200,13 +200,13 @@ final class AttachmentModel {
                 }
                 yield "detach " + node + (forced ? " by force" : "");
             }
-            case Step.Tell(var pod, var message) ->
+            case AttachmentStep.WarnPod(var pod, var message) ->
                     "tell " + pod.getMetadata().getName() + ": " + message;
         };
     }
 
     private void announce(String node, List<AttachedVolume> attached) {
-        var status = AttachmentView.status(nodes.get(node));
+        var status = VolumeAttachState.status(nodes.get(node));
         status.setVolumesAttached(attached);
         nodes.get(node).setStatus(status);
     }

@@ -45,10 +45,10 @@ class AutoscalerScenariosTest {
                         .withMetrics(metric)
                         .build();
         var now = START.plusSeconds(seconds);
-        var source = new FakeMetrics(Map.of("externalMetrics", Map.of("q", List.of(queued))), now);
-        var target = new Target(replicas, replicas, "", List.of());
+        var source = new FakeMetricsClient(Map.of("externalMetrics", Map.of("q", List.of(queued))), now);
+        var target = new ScaleTarget(replicas, replicas, "", List.of());
         var decision =
-                AutoscalerPlanner.plan(spec, "n", target, source, history, new LookTime(now, now));
+                AutoscalerPlanner.plan(spec, "n", target, source, history, new SyncTime(now, now));
         history = decision.history();
         replicas = decision.replicas();
         return replicas;

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.autoscaling;
 
+import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.pods.UpstreamTable;
 
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -32,31 +32,31 @@ class UpstreamAutoscalerTest {
     }
 
     private static Stream<DynamicTest> cases(String file) {
-        return UpstreamTable.cases(file)
+        return UpstreamTestData.cases(file)
                 .map(each -> DynamicTest.dynamicTest((String) each.get("title"), () -> run(each)));
     }
 
     @SuppressWarnings("unchecked") // the files have this form
     private static void run(Map<String, Object> row) {
-        var spec = UpstreamTable.as(row.get("spec"), HorizontalPodAutoscalerSpec.class);
+        var spec = UpstreamTestData.as(row.get("spec"), HorizontalPodAutoscalerSpec.class);
         int replicas = (Integer) row.get("replicas");
         ScalingHistory history = null;
         for (var step : (List<Map<String, Object>>) row.get("steps")) {
             replicas = (Integer) step.getOrDefault("setReplicas", replicas);
             var now = START.plusSeconds((Integer) step.getOrDefault("atSeconds", 0));
-            var metrics = new FakeMetrics(step, now);
+            var metrics = new FakeMetricsClient(step, now);
             int present = step.containsKey("pods") ? metrics.pods.size() : replicas;
-            var target = new Target(replicas, present, "", metrics.pods);
+            var target = new ScaleTarget(replicas, present, "", metrics.pods);
             var decision =
                     AutoscalerPlanner.plan(
-                            spec, "n", target, metrics, history, new LookTime(now, now));
+                            spec, "n", target, metrics, history, new SyncTime(now, now));
             history = decision.history();
             replicas = decision.replicas();
             check(decision, (Map<String, Object>) step.get("result"), step.toString());
         }
     }
 
-    private static void check(Decision decision, Map<String, Object> wanted, String step) {
+    private static void check(ScalingDecision decision, Map<String, Object> wanted, String step) {
         assertThat(decision.replicas()).as(step).isEqualTo(wanted.get("replicas"));
         var conditions = new TreeMap<String, List<String>>();
         for (var each : decision.conditions()) {
@@ -82,7 +82,7 @@ class UpstreamAutoscalerTest {
         }
     }
 
-    private static List<String> events(Decision decision) {
+    private static List<String> events(ScalingDecision decision) {
         var events = new ArrayList<String>();
         if (decision.reason() != null) {
             events.add(
@@ -95,9 +95,9 @@ class UpstreamAutoscalerTest {
         return events;
     }
 
-    private static List<Object> metrics(Decision decision) {
+    private static List<Object> metrics(ScalingDecision decision) {
         return decision.metrics().stream()
-                .map(each -> told(UpstreamTable.json(Serialization.asJson(each))))
+                .map(each -> told(UpstreamTestData.json(Serialization.asJson(each))))
                 .toList();
     }
 

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.cronjob;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.controller.job.JobController;
 import dev.kaptan.controller.simulation.SimulatedCluster;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.cronjob;
 
+import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.controller.pods.UpstreamTable;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class UpstreamScheduleTest {
 
     @TestFactory
     Stream<DynamicTest> nextRuns() {
-        return UpstreamTable.cells("cron.tsv")
+        return UpstreamTestData.cells("cron.tsv")
                 .map(cells ->
                         DynamicTest.dynamicTest(cells[0] + " in " + cells[1], () -> check(cells)));
     }
@@ -33,12 +33,12 @@ class UpstreamScheduleTest {
         var expression = cells[0].replace("\\t", "\t");
         var zone = ZoneId.of(cells[1]);
         if (cells[3].startsWith("error")) {
-            assertThatThrownBy(() -> Schedule.parse(expression, zone))
+            assertThatThrownBy(() -> CronSchedule.parse(expression, zone))
                     .isInstanceOf(IllegalArgumentException.class);
             return;
         }
         var from = LocalDateTime.parse(cells[2]).atZone(zone).toInstant();
-        var schedule = Schedule.parse(expression, zone);
+        var schedule = CronSchedule.parse(expression, zone);
         var runs = new ArrayList<Instant>();
         for (var run = schedule.next(from); run != null && runs.size() < 5; ) {
             runs.add(run);
@@ -53,12 +53,12 @@ class UpstreamScheduleTest {
     /** Taken modulo 2^64 it would be a time in the past, and the CronJob would never rest. */
     @Test
     void refusesAnIntervalThatIsTooLongForGo() {
-        assertThatThrownBy(() -> Schedule.parse("@every 3000000h", ZoneOffset.UTC))
+        assertThatThrownBy(() -> CronSchedule.parse("@every 3000000h", ZoneOffset.UTC))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     /** Of runs a second apart the next one counts, too. */
-    private static Instant lastUntil(Schedule schedule, Instant run) {
+    private static Instant lastUntil(CronSchedule schedule, Instant run) {
         var next = schedule.next(run);
         return next != null && !next.isAfter(run.plusSeconds(1)) ? next : run;
     }

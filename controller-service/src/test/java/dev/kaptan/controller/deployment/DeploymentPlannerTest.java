@@ -14,18 +14,18 @@ import java.util.SplittableRandom;
 
 @Timeout(60)
 class DeploymentPlannerTest {
-    private static FakeCluster cluster(int replicas) {
-        return new FakeCluster(new SplittableRandom(7), replicas);
+    private static DeploymentModel cluster(int replicas) {
+        return new DeploymentModel(new SplittableRandom(7), replicas);
     }
 
-    private static DeploymentCondition condition(FakeCluster cluster, String type) {
+    private static DeploymentCondition condition(DeploymentModel cluster, String type) {
         return cluster.deployment().getStatus().getConditions().stream()
                 .filter(each -> each.getType().equals(type))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static void strategy(FakeCluster cluster, IntOrString surge, IntOrString unavailable) {
+    private static void strategy(DeploymentModel cluster, IntOrString surge, IntOrString unavailable) {
         cluster.edit(
                 new DeploymentBuilder(cluster.deployment())
                         .editSpec()
@@ -51,11 +51,11 @@ class DeploymentPlannerTest {
                 .containsEntry(
                         "pod-template-hash",
                         set.getMetadata().getLabels().get("pod-template-hash"));
-        assertThat(Annotations.of(set))
+        assertThat(DeploymentAnnotations.of(set))
                 .containsEntry("deployment.kubernetes.io/revision", "1")
                 .containsEntry("deployment.kubernetes.io/desired-replicas", "3")
                 .containsEntry("deployment.kubernetes.io/max-replicas", "4");
-        assertThat(Annotations.of(cluster.deployment()))
+        assertThat(DeploymentAnnotations.of(cluster.deployment()))
                 .containsEntry("deployment.kubernetes.io/revision", "1");
         assertThat(condition(cluster, "Available").getReason())
                 .isEqualTo("MinimumReplicasAvailable");
@@ -69,15 +69,15 @@ class DeploymentPlannerTest {
         cluster.settle();
         cluster.image("image:2");
         cluster.settle();
-        assertThat(Annotations.revision(cluster.deployment())).isEqualTo(2);
+        assertThat(DeploymentAnnotations.revision(cluster.deployment())).isEqualTo(2);
         cluster.image("image:1");
         cluster.settle();
 
-        assertThat(Annotations.revision(cluster.deployment())).isEqualTo(3);
+        assertThat(DeploymentAnnotations.revision(cluster.deployment())).isEqualTo(3);
         var current = cluster.rollout().newest();
-        assertThat(Annotations.revision(current)).isEqualTo(3);
-        assertThat(Annotations.of(current)).containsEntry(Annotations.REVISION_HISTORY, "1");
-        assertThat(Rollout.size(current)).isEqualTo(3);
+        assertThat(DeploymentAnnotations.revision(current)).isEqualTo(3);
+        assertThat(DeploymentAnnotations.of(current)).containsEntry(DeploymentAnnotations.REVISION_HISTORY, "1");
+        assertThat(DeploymentSnapshot.size(current)).isEqualTo(3);
         assertThat(cluster.sets()).hasSize(2);
     }
 
@@ -90,7 +90,7 @@ class DeploymentPlannerTest {
         }
         assertThat(cluster.sets()).hasSize(3);
         assertThat(cluster.sets())
-                .extracting(Annotations::revision)
+                .extracting(DeploymentAnnotations::revision)
                 .containsExactlyInAnyOrder(4L, 5L, 6L);
     }
 
@@ -111,7 +111,7 @@ class DeploymentPlannerTest {
         assertThat(cluster.sets()).as("the new waits for their end").hasSize(1);
         cluster.settle();
         assertThat(cluster.sets()).hasSize(2);
-        assertThat(Rollout.size(cluster.rollout().newest())).isEqualTo(3);
+        assertThat(DeploymentSnapshot.size(cluster.rollout().newest())).isEqualTo(3);
     }
 
     @Test
@@ -128,7 +128,7 @@ class DeploymentPlannerTest {
 
         cluster.pause(false);
         cluster.settle();
-        assertThat(Rollout.size(cluster.rollout().newest())).isEqualTo(6);
+        assertThat(DeploymentSnapshot.size(cluster.rollout().newest())).isEqualTo(6);
         assertThat(condition(cluster, "Progressing").getReason())
                 .isEqualTo("NewReplicaSetAvailable");
     }
@@ -174,9 +174,9 @@ class DeploymentPlannerTest {
     void percentagesRoundForSafety() {
         var cluster = cluster(10);
         strategy(cluster, new IntOrString("25%"), new IntOrString("25%"));
-        assertThat(cluster.rollout().bounds()).isEqualTo(new Bounds(3, 2));
+        assertThat(cluster.rollout().bounds()).isEqualTo(new RolloutBounds(3, 2));
         strategy(cluster, new IntOrString("0%"), new IntOrString("5%"));
-        assertThat(cluster.rollout().bounds()).isEqualTo(new Bounds(0, 1));
+        assertThat(cluster.rollout().bounds()).isEqualTo(new RolloutBounds(0, 1));
     }
 
     /** Over random edits in random moments: always within bounds, and settled in the end. */
@@ -185,7 +185,7 @@ class DeploymentPlannerTest {
         for (int round = 0; round < 150; round++) {
             long seed = System.nanoTime() + round;
             var random = new SplittableRandom(seed);
-            var cluster = new FakeCluster(random, random.nextInt(0, 12));
+            var cluster = new DeploymentModel(random, random.nextInt(0, 12));
             var surge = new IntOrString(random.nextInt(0, 4));
             strategy(
                     cluster,
@@ -205,7 +205,7 @@ class DeploymentPlannerTest {
         }
     }
 
-    private static void rollBetweenEdits(FakeCluster cluster, SplittableRandom random) {
+    private static void rollBetweenEdits(DeploymentModel cluster, SplittableRandom random) {
         switch (random.nextInt(4)) {
             case 0 -> cluster.replicas(random.nextInt(0, 12));
             case 1 -> cluster.pause(random.nextBoolean());
@@ -224,8 +224,8 @@ class DeploymentPlannerTest {
     }
 
     /** From a settled state on, a template change never costs or takes more than was allowed. */
-    private static void assertRollsWithinBounds(FakeCluster cluster, SplittableRandom random) {
-        int desired = Bounds.replicas(cluster.deployment().getSpec());
+    private static void assertRollsWithinBounds(DeploymentModel cluster, SplittableRandom random) {
+        int desired = RolloutBounds.replicas(cluster.deployment().getSpec());
         var bounds = cluster.rollout().bounds();
         boolean settledBefore = cluster.total() == desired && cluster.available() == desired;
         int steps = random.nextInt(0, 20);
@@ -239,9 +239,9 @@ class DeploymentPlannerTest {
         }
     }
 
-    private static void assertSettled(FakeCluster cluster) {
-        int desired = Bounds.replicas(cluster.deployment().getSpec());
-        assertThat(Rollout.size(cluster.rollout().newest())).isEqualTo(desired);
+    private static void assertSettled(DeploymentModel cluster) {
+        int desired = RolloutBounds.replicas(cluster.deployment().getSpec());
+        assertThat(DeploymentSnapshot.size(cluster.rollout().newest())).isEqualTo(desired);
         assertThat(cluster.total()).isEqualTo(desired);
         assertThat(condition(cluster, "Progressing").getReason())
                 .isEqualTo("NewReplicaSetAvailable");

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.deployment;
 
+import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.pods.UpstreamTable;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpecBuilder;
@@ -17,7 +17,7 @@ class UpstreamBoundsTest {
 
     @TestFactory
     Stream<DynamicTest> boundsRollouts() {
-        return UpstreamTable.cells("deployment-fenceposts.tsv")
+        return UpstreamTestData.cells("deployment-fenceposts.tsv")
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 String.join(" ", row),
@@ -27,14 +27,14 @@ class UpstreamBoundsTest {
                                     int unavailable = Math.min(Integer.parseInt(row[4]), replicas);
                                     assertThat(bounds(replicas, row[1], row[2]))
                                             .isEqualTo(
-                                                    new Bounds(
+                                                    new RolloutBounds(
                                                             Integer.parseInt(row[3]), unavailable));
                                 }));
     }
 
     @TestFactory
     Stream<DynamicTest> roundsPercentages() {
-        return UpstreamTable.cells("int-or-percent.tsv")
+        return UpstreamTestData.cells("int-or-percent.tsv")
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 row[0] + " of " + row[1],
@@ -51,14 +51,14 @@ class UpstreamBoundsTest {
                     row[0].matches("-?\\d")
                             ? new IntOrString(Integer.valueOf(row[0]))
                             : new IntOrString(row[0].replace("\"", ""));
-            return String.valueOf(Bounds.scaled(value, Integer.parseInt(row[1]), up));
+            return String.valueOf(RolloutBounds.scaled(value, Integer.parseInt(row[1]), up));
         } catch (IllegalArgumentException e) {
             return row[2].startsWith("error") ? row[2] : e.toString();
         }
     }
 
-    private static Bounds bounds(int replicas, String surge, String unavailable) {
-        return Bounds.of(
+    private static RolloutBounds bounds(int replicas, String surge, String unavailable) {
+        return RolloutBounds.of(
                 new DeploymentSpecBuilder()
                         .withReplicas(replicas)
                         .withNewStrategy()

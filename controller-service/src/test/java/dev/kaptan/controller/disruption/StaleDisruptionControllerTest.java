@@ -1,10 +1,10 @@
 package dev.kaptan.controller.disruption;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.controller.pods.DisruptionTarget;
+import dev.kaptan.controller.pods.DisruptionTargetCondition;
 import dev.kaptan.controller.pods.PodState;
 import dev.kaptan.controller.simulation.SimulatedCluster;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -32,7 +32,7 @@ class StaleDisruptionControllerTest {
                     },
                     "False"::equals);
 
-            var reset = PodState.condition(pod(cluster, "stays"), DisruptionTarget.TYPE);
+            var reset = PodState.condition(pod(cluster, "stays"), DisruptionTargetCondition.TYPE);
             assertThat(Instant.parse(reset.getLastTransitionTime()))
                     .isAfterOrEqualTo(START.plus(Duration.ofMinutes(2)));
             assertThat(status(cluster, "deleted")).isEqualTo("True");
@@ -50,7 +50,7 @@ class StaleDisruptionControllerTest {
                   containers: [{name: c, image: busybox}]
                 """
                         .formatted(name));
-        DisruptionTarget.mark(cluster.client, pod(cluster, name), reason, "why", START.toString());
+        DisruptionTargetCondition.mark(cluster.client, pod(cluster, name), reason, "why", START.toString());
     }
 
     private static Pod pod(SimulatedCluster cluster, String name) {
@@ -58,6 +58,6 @@ class StaleDisruptionControllerTest {
     }
 
     private static String status(SimulatedCluster cluster, String name) {
-        return PodState.condition(pod(cluster, name), DisruptionTarget.TYPE).getStatus();
+        return PodState.condition(pod(cluster, name), DisruptionTargetCondition.TYPE).getStatus();
     }
 }

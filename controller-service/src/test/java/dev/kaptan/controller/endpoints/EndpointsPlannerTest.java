@@ -1,10 +1,10 @@
 package dev.kaptan.controller.endpoints;
 
-import static dev.kaptan.controller.pods.Pods.NOW;
+import dev.kaptan.controller.pods.PodFixtures;
+import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.pods.Pods;
 
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.EndpointSubset;
@@ -45,11 +45,11 @@ class EndpointsPlannerTest {
     }
 
     private static Pod ready(String name) {
-        return Pods.serving(Pods.ready(name, "node", NOW), 8080);
+        return PodFixtures.serving(PodFixtures.ready(name, "node", NOW), 8080);
     }
 
     private static Pod starting(String name) {
-        return Pods.serving(Pods.running(name, "node"), 8080);
+        return PodFixtures.serving(PodFixtures.running(name, "node"), 8080);
     }
 
     private static List<String> names(
@@ -74,7 +74,7 @@ class EndpointsPlannerTest {
                 subsets(
                         List.of(
                                 ready("a"),
-                                Pods.serving(Pods.ready("b", "node", NOW), 9090),
+                                PodFixtures.serving(PodFixtures.ready("b", "node", NOW), 9090),
                                 starting("c")));
         assertThat(subsets)
                 .extracting(subset -> subset.getPorts().getFirst().getPort())
@@ -129,13 +129,13 @@ class EndpointsPlannerTest {
         for (int i = 0; i < count; i++) {
             var pod =
                     switch (random.nextInt(4)) {
-                        case 0 -> Pods.pending("p" + i);
-                        case 1 -> Pods.running("p" + i, "node");
-                        default -> Pods.ready("p" + i, "node", NOW);
+                        case 0 -> PodFixtures.pending("p" + i);
+                        case 1 -> PodFixtures.running("p" + i, "node");
+                        default -> PodFixtures.ready("p" + i, "node", NOW);
                     };
-            pod = random.nextInt(5) == 0 ? Pods.terminating(pod) : pod;
-            pod = random.nextInt(6) == 0 ? Pods.phase(pod, "Succeeded") : pod;
-            pods.add(Pods.serving(pod, 8080 + random.nextInt(2)));
+            pod = random.nextInt(5) == 0 ? PodFixtures.terminating(pod) : pod;
+            pod = random.nextInt(6) == 0 ? PodFixtures.phase(pod, "Succeeded") : pod;
+            pods.add(PodFixtures.serving(pod, 8080 + random.nextInt(2)));
         }
         return pods;
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.controller.job;
 
-import dev.kaptan.client.meta.Owners;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.controller.ownership.Written;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.controller.ownership.PodWriteResult;
+import dev.kaptan.controller.pods.PodFixtures;
 import dev.kaptan.controller.pods.PodState;
-import dev.kaptan.controller.pods.Pods;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -25,12 +25,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** A Job whose Pods do as they are told. Pods have upstream's names of the same runs. */
-final class FakeJobCluster implements JobWrites {
+final class FakeJobCluster implements JobWriter {
     private final Map<String, Pod> pods = new LinkedHashMap<>();
     private final Map<Integer, Integer> attempts = new HashMap<>();
     private final Set<String> released = new HashSet<>();
     private final Set<String> succeeded = new HashSet<>();
-    private FailureStreak streak = FailureStreak.NONE;
+    private JobBackoffRecord streak = JobBackoffRecord.NONE;
     private Job job;
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
     final List<String> created = new ArrayList<>();
@@ -72,17 +72,17 @@ final class FakeJobCluster implements JobWrites {
     }
 
     /** One look, after which the mirror shows what it wrote. */
-    private JobLook.Result look() throws InterruptedException {
+    private JobSync.Result look() throws InterruptedException {
         writes = 0;
-        var state = new JobState(job, pods(), released, true, now);
-        var result = new JobLook(state, streak, this).look();
+        var state = new JobSnapshot(job, pods(), released, true, now);
+        var result = new JobSync(state, streak, this).look();
         streak = result.streak();
         return result;
     }
 
     /** Forgets what only the memory of a controller holds. */
     void restartController() {
-        streak = FailureStreak.NONE;
+        streak = JobBackoffRecord.NONE;
     }
 
     void pass(Duration time) {
@@ -92,11 +92,11 @@ final class FakeJobCluster implements JobWrites {
     /** What was deleted has ended. */
     void endDeleted() {
         for (var pod : pods()) {
-            if (Owners.terminating(pod) && !PodState.finished(pod)) {
+            if (OwnerReferences.terminating(pod) && !PodState.finished(pod)) {
                 exit(pod.getMetadata().getName(), 143);
             }
         }
-        pods.values().removeIf(pod -> Owners.terminating(pod) && !JobState.hasFinalizer(pod));
+        pods.values().removeIf(pod -> OwnerReferences.terminating(pod) && !JobSnapshot.hasFinalizer(pod));
     }
 
     List<String> running() {
@@ -112,11 +112,11 @@ final class FakeJobCluster implements JobWrites {
     }
 
     void run(String pod) {
-        pods.computeIfPresent(pod, (name, old) -> Pods.ready(Pods.phase(old, "Running"), now));
+        pods.computeIfPresent(pod, (name, old) -> PodFixtures.ready(PodFixtures.phase(old, "Running"), now));
     }
 
     void exit(String pod, int code) {
-        if (code == 0 && JobState.hasFinalizer(pods.get(pod))) {
+        if (code == 0 && JobSnapshot.hasFinalizer(pods.get(pod))) {
             succeeded.add(pod);
         }
         pods.computeIfPresent(
@@ -130,7 +130,7 @@ final class FakeJobCluster implements JobWrites {
                                 .withNewState()
                                 .withNewTerminated()
                                 .withExitCode(code)
-                                .withFinishedAt(Times.seconds(now))
+                                .withFinishedAt(ApiTimestamps.seconds(now))
                                 .endTerminated()
                                 .endState()
                                 .endContainerStatus()
@@ -174,29 +174,29 @@ final class FakeJobCluster implements JobWrites {
                 (name, old) ->
                         new PodBuilder(old)
                                 .editMetadata()
-                                .withDeletionTimestamp(Times.seconds(now))
+                                .withDeletionTimestamp(ApiTimestamps.seconds(now))
                                 .endMetadata()
                                 .build());
     }
 
     @Override
-    public Written create(Job owner, List<Pod> wanted) {
+    public PodWriteResult create(Job owner, List<Pod> wanted) {
         var made = wanted.stream().map(this::made).toList();
         made.forEach(pod -> pods.put(pod.getMetadata().getName(), pod));
         made.forEach(pod -> created.add(pod.getMetadata().getName()));
         writes += made.size();
-        return new Written(made, null);
+        return new PodWriteResult(made, null);
     }
 
     private Pod made(Pod wanted) {
-        int index = PodIndex.of(wanted);
+        int index = PodCompletionIndex.of(wanted);
         int attempt = attempts.merge(index, 1, Integer::sum);
-        var name = index == PodIndex.NONE ? "p" + attempt : "i" + index + "-" + attempt;
+        var name = index == PodCompletionIndex.NONE ? "p" + attempt : "i" + index + "-" + attempt;
         return new PodBuilder(wanted)
                 .editMetadata()
                 .withName(name)
                 .withUid(name)
-                .withCreationTimestamp(Times.seconds(now))
+                .withCreationTimestamp(ApiTimestamps.seconds(now))
                 .endMetadata()
                 .withNewStatus()
                 .withPhase("Pending")
@@ -205,13 +205,13 @@ final class FakeJobCluster implements JobWrites {
     }
 
     @Override
-    public Written delete(Job owner, List<Pod> surplus) {
+    public PodWriteResult delete(Job owner, List<Pod> surplus) {
         surplus.forEach(pod -> {
             delete(pod.getMetadata().getName());
             deleted.add(pod.getMetadata().getName());
         });
         writes += surplus.size();
-        return new Written(surplus, null);
+        return new PodWriteResult(surplus, null);
     }
 
     @Override

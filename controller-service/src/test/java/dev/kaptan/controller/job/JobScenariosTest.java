@@ -1,9 +1,9 @@
 package dev.kaptan.controller.job;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
+import dev.kaptan.controller.ttlafterfinished.TtlAfterFinishedController;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.finishedjobs.FinishedJobsController;
-import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
@@ -28,7 +28,7 @@ class JobScenariosTest {
                 new SimulatedCluster(
                         Instant.parse("2026-01-01T00:00:00Z"),
                         JobController::new,
-                        FinishedJobsController::new);
+                        TtlAfterFinishedController::new);
     }
 
     @AfterEach
@@ -81,7 +81,7 @@ class JobScenariosTest {
         assertThat(done.getStatus().getSucceeded()).isEqualTo(1);
         assertThat(done.getStatus().getFailed()).isEqualTo(1);
         assertThat(done.getStatus().getCompletionTime()).isEqualTo("2026-01-01T00:00:10Z");
-        assertThat(cluster.pods()).noneMatch(JobState::hasFinalizer);
+        assertThat(cluster.pods()).noneMatch(JobSnapshot::hasFinalizer);
 
         cluster.clock.pass(Duration.ofSeconds(99));
         assertThat(read("pi").getMetadata().getDeletionTimestamp()).isNull();

@@ -102,9 +102,9 @@ class RandomJobsTest {
     private static void check(FakeJobCluster cluster, int seed) {
         var job = cluster.job();
         var status = job.getStatus();
-        int succeeded = JobState.or(status.getSucceeded(), 0);
+        int succeeded = JobSnapshot.or(status.getSucceeded(), 0);
         assertThat(cluster.running()).as("seed %d", seed).isEmpty();
-        assertThat(cluster.pods()).as("seed %d", seed).noneMatch(JobState::hasFinalizer);
+        assertThat(cluster.pods()).as("seed %d", seed).noneMatch(JobSnapshot::hasFinalizer);
         assertThat(status.getUncountedTerminatedPods().getFailed()).as("seed %d", seed).isEmpty();
         assertThat(cluster.succeededEver()).as("seed %d", seed).isEqualTo(succeeded);
         if (status.getCompletionTime() != null) {

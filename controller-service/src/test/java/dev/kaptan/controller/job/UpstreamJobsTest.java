@@ -1,9 +1,9 @@
 package dev.kaptan.controller.job;
 
+import dev.kaptan.controller.pods.PodFixtures;
+import dev.kaptan.controller.pods.UpstreamTestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.pods.Pods;
-import dev.kaptan.controller.pods.UpstreamTable;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -33,11 +33,11 @@ class UpstreamJobsTest {
 
     @Test
     void indexesAreWrittenAndChosenAsUpstreamDoes() {
-        assertThat(UpstreamTable.cells("job-indexes.tsv"))
+        assertThat(UpstreamTestData.cells("job-indexes.tsv"))
                 .isNotEmpty()
                 .allSatisfy(cells -> {
                     int completions = Integer.parseInt(cells[1]);
-                    var before = Indexes.parse(cells[2], completions);
+                    var before = CompletionIndexes.parse(cells[2], completions);
                     var more = numbers(cells[3]);
                     var answer =
                             switch (cells[0]) {
@@ -67,22 +67,22 @@ class UpstreamJobsTest {
 
     @TestFactory
     Stream<DynamicTest> failurePolicies() {
-        return UpstreamTable.cases("job-failure-policy.json")
+        return UpstreamTestData.cases("job-failure-policy.json")
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 row.get("title").toString(), () -> failurePolicy(row)));
     }
 
     private static void failurePolicy(Map<String, Object> row) {
-        var rules = UpstreamTable.as(Map.of("rules", row.get("rules")), PodFailurePolicy.class);
+        var rules = UpstreamTestData.as(Map.of("rules", row.get("rules")), PodFailurePolicy.class);
         var pod =
-                new PodBuilder(Pods.pending("p"))
+                new PodBuilder(PodFixtures.pending("p"))
                         .editMetadata()
                         .withNamespace("n")
                         .endMetadata()
-                        .withStatus(UpstreamTable.as(row.get("podStatus"), PodStatus.class))
+                        .withStatus(UpstreamTestData.as(row.get("podStatus"), PodStatus.class))
                         .build();
-        var decision = new FailurePolicy(rules.getRules()).decide(pod);
+        var decision = new PodFailurePolicyMatcher(rules.getRules()).decide(pod);
         assertThat(decision.counts()).isEqualTo(row.get("countsTowardsLimit"));
         assertThat(decision.message()).isEqualTo(row.get("jobMessage"));
         var action = Objects.requireNonNullElse(row.get("action"), "Count").toString();
@@ -92,7 +92,7 @@ class UpstreamJobsTest {
 
     @TestFactory
     Stream<DynamicTest> runs() {
-        return UpstreamTable.cases("job-runs.json")
+        return UpstreamTestData.cases("job-runs.json")
                 .map(row -> DynamicTest.dynamicTest(row.get("title").toString(), () -> run(row)));
     }
 
@@ -147,14 +147,14 @@ class UpstreamJobsTest {
                 .withName("j")
                 .withUid("job")
                 .endMetadata()
-                .withSpec(UpstreamTable.as(spec, JobSpec.class))
+                .withSpec(UpstreamTestData.as(spec, JobSpec.class))
                 .build();
     }
 
     private static JobSpec changed(JobSpec spec, Map<?, ?> change) {
-        var all = new HashMap<Object, Object>(UpstreamTable.as(spec, Map.class));
+        var all = new HashMap<Object, Object>(UpstreamTestData.as(spec, Map.class));
         all.putAll(change);
-        return UpstreamTable.as(all, JobSpec.class);
+        return UpstreamTestData.as(all, JobSpec.class);
     }
 
     private static void happen(FakeJobCluster cluster, String event) {
@@ -180,13 +180,13 @@ class UpstreamJobsTest {
 
     /** Since 1.31 a condition with the reason comes first, and the last one with the last Pod. */
     private static void compare(String at, JobStatus status, Map<String, Object> expected) {
-        var wanted = UpstreamTable.as(expected, JobStatus.class);
+        var wanted = UpstreamTestData.as(expected, JobStatus.class);
         assertThat(status.getActive()).as(at).isEqualTo(wanted.getActive());
         assertThat(status.getSucceeded()).as(at).isEqualTo(wanted.getSucceeded());
         assertThat(status.getFailed()).as(at).isEqualTo(wanted.getFailed());
-        assertThat(JobState.or(status.getReady(), 0))
+        assertThat(JobSnapshot.or(status.getReady(), 0))
                 .as(at)
-                .isEqualTo(JobState.or(wanted.getReady(), 0));
+                .isEqualTo(JobSnapshot.or(wanted.getReady(), 0));
         assertThat(status.getCompletedIndexes()).as(at).isEqualTo(wanted.getCompletedIndexes());
         assertThat(status.getFailedIndexes()).as(at).isEqualTo(wanted.getFailedIndexes());
         assertThat(status.getUncountedTerminatedPods().getFailed()).as(at).isEmpty();

@@ -93,7 +93,7 @@ class NodeTaintsTest {
     void aNodeThatNeverReportedSaysSo() {
         var silent =
                 new NodeBuilder(node("True")).editStatus().withConditions().endStatus().build();
-        var unknown = SilentNode.unknown(silent, NOW);
+        var unknown = UnknownNodeConditions.unknown(silent, NOW);
         assertThat(unknown.getStatus().getConditions())
                 .hasSize(4)
                 .allMatch(each -> each.getReason().equals("NodeStatusNeverUpdated"));
@@ -101,11 +101,11 @@ class NodeTaintsTest {
 
     @Test
     void aNodeThatStoppedReportingSaysSoOnce() {
-        var unknown = SilentNode.unknown(node("True"), NOW);
+        var unknown = UnknownNodeConditions.unknown(node("True"), NOW);
         var ready = NodeTaints.condition(unknown, "Ready");
         assertThat(ready.getStatus()).isEqualTo("Unknown");
         assertThat(ready.getReason()).isEqualTo("NodeStatusUnknown");
         assertThat(ready.getMessage()).isEqualTo("Kubelet stopped posting node status.");
-        assertThat(SilentNode.unknown(unknown, "later")).isNull();
+        assertThat(UnknownNodeConditions.unknown(unknown, "later")).isNull();
     }
 }

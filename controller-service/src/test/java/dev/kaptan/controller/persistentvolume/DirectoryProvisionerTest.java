@@ -1,17 +1,17 @@
 package dev.kaptan.controller.persistentvolume;
 
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.event.EventSink;
+import dev.kaptan.controller.directory.NodeDirectoryClient;
+import dev.kaptan.controller.dynamic.DynamicClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.cache.Store;
-import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.event.EventSink;
-import dev.kaptan.controller.directory.NodeDirectories;
-import dev.kaptan.controller.dynamic.DynamicClient;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -63,7 +63,7 @@ class DirectoryProvisionerTest {
                         .build();
         recorder =
                 new EventRecorder(
-                        new Reasons(events),
+                        new ReasonRecordingSink(events),
                         "test",
                         "",
                         InstantSource.system(),
@@ -97,7 +97,7 @@ class DirectoryProvisionerTest {
         }
     }
 
-    private record Reasons(BlockingQueue<String> events) implements EventSink {
+    private record ReasonRecordingSink(BlockingQueue<String> events) implements EventSink {
         @Override
         public void create(Event event) {
             events.add(event.getReason());
@@ -110,7 +110,7 @@ class DirectoryProvisionerTest {
     }
 
     /** A mirror that finds the same objects by whatever is asked. */
-    private record Fixed<T extends HasMetadata>(List<T> all) implements Store<T> {
+    private record FixedStore<T extends HasMetadata>(List<T> all) implements Store<T> {
         @Override
         public T get(ObjectKey key) {
             return all.isEmpty() ? null : all.getFirst();
@@ -135,13 +135,13 @@ class DirectoryProvisionerTest {
     private DirectoryProvisioner provisioner(Node node) {
         return new DirectoryProvisioner(
                 client,
-                new NodeDirectories(new DynamicClient(client)),
-                new ClaimSources(
+                new NodeDirectoryClient(new DynamicClient(client)),
+                new DataSourceResolver(
                         new DynamicClient(client),
-                        new Fixed<>(List.of()),
-                        new Fixed<>(List.of()),
-                        new Fixed<>(List.of(node))),
-                new Fixed<>(List.of(node)),
+                        new FixedStore<>(List.of()),
+                        new FixedStore<>(List.of()),
+                        new FixedStore<>(List.of(node))),
+                new FixedStore<>(List.of(node)),
                 recorder);
     }
 
@@ -155,7 +155,7 @@ class DirectoryProvisionerTest {
                         .withNewDataSource("images.example", "Image", "db")
                         .endSpec()
                         .build();
-        var step = new Step.Provision(claim, DirectoryClass.standard(), "n");
+        var step = new VolumeBindingStep.Provision(claim, DirectoryStorageClass.standard(), "n");
         assertThatThrownBy(() -> provisioner(node).provision(step))
                 .hasMessageContaining("only snapshots and claims can fill");
         assertThat(changes).isEmpty();
@@ -167,7 +167,7 @@ class DirectoryProvisionerTest {
         var node = new NodeBuilder().withNewMetadata().withName("n").endMetadata().build();
         var provisioner = provisioner(node);
         var claim = StorageModel.claim("c", "1Gi").build();
-        var step = new Step.Provision(claim, DirectoryClass.standard(), "n");
+        var step = new VolumeBindingStep.Provision(claim, DirectoryStorageClass.standard(), "n");
         provisioner.provision(step);
         provisioner.provision(step);
         assertThat(changes)
@@ -188,7 +188,7 @@ class DirectoryProvisionerTest {
                         .build();
         var provisioner = provisioner(node);
         var claim = StorageModel.claim("c", "1Gi").build();
-        provisioner.provision(new Step.Provision(claim, DirectoryClass.standard(), "n"));
+        provisioner.provision(new VolumeBindingStep.Provision(claim, DirectoryStorageClass.standard(), "n"));
         var mirrored = client.persistentVolumes().withName("pvc-uid-c").get();
         volume = volume.replace("\"Delete\"", "\"Retain\"");
         changes.clear();

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.persistentvolume;
 
-import dev.kaptan.client.meta.References;
+import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.volume.StorageAnnotations;
 import dev.kaptan.client.volume.StorageClasses;
 
@@ -70,10 +70,10 @@ final class StorageModel {
         return this;
     }
 
-    List<Step> plan(PersistentVolumeClaim claim) {
+    List<VolumeBindingStep> plan(PersistentVolumeClaim claim) {
         var name = claim.getSpec().getVolumeName();
-        return ClaimPlanner.plan(
-                new ClaimView(
+        return PvcBindingPlanner.plan(
+                new PvcBindingState(
                         claim,
                         classes.get(Objects.requireNonNullElse(StorageClasses.of(claim), "")),
                         StorageClasses.standard(classes.values()),
@@ -82,10 +82,10 @@ final class StorageModel {
                         List.of()));
     }
 
-    List<Step> plan(PersistentVolume volume) {
+    List<VolumeBindingStep> plan(PersistentVolume volume) {
         var holder = volume.getSpec().getClaimRef();
         var claim = holder == null ? null : claims.get(holder.getName());
-        return VolumePlanner.plan(
+        return PersistentVolumePlanner.plan(
                 volume,
                 claim != null && claim.getMetadata().getUid().equals(holder.getUid())
                         ? claim
@@ -109,54 +109,54 @@ final class StorageModel {
         throw new AssertionError("plans never end: " + claims + volumes);
     }
 
-    private boolean carryOut(List<Step> steps) {
+    private boolean carryOut(List<VolumeBindingStep> steps) {
         boolean changed = false;
         for (var step : steps) {
-            changed |= !(step instanceof Step.Tell);
+            changed |= !(step instanceof VolumeBindingStep.RecordEvent);
             carryOut(step);
         }
         return changed;
     }
 
-    private void carryOut(Step step) {
+    private void carryOut(VolumeBindingStep step) {
         switch (step) {
-            case Step.SetClass(var claim, var name) ->
+            case VolumeBindingStep.SetClass(var claim, var name) ->
                     claim(claim).getSpec().setStorageClassName(name);
-            case Step.HoldVolume(var volume, var claim) -> {
+            case VolumeBindingStep.SetClaimRef(var volume, var claim) -> {
                 if (volume(volume).getSpec().getClaimRef() == null) {
                     annotate(volume(volume), StorageAnnotations.BOUND_BY_CONTROLLER);
                 }
-                volume(volume).getSpec().setClaimRef(References.toVersion(claim));
+                volume(volume).getSpec().setClaimRef(ObjectReferences.toVersion(claim));
             }
-            case Step.BindClaim(var claim, var volume) -> {
+            case VolumeBindingStep.BindClaim(var claim, var volume) -> {
                 annotate(claim(claim), StorageAnnotations.BIND_COMPLETED);
                 if (claim(claim).getSpec().getVolumeName() == null) {
                     annotate(claim(claim), StorageAnnotations.BOUND_BY_CONTROLLER);
                 }
                 claim(claim).getSpec().setVolumeName(volume);
             }
-            case Step.SetClaimPhase(var claim, var phase, var volume) -> {
+            case VolumeBindingStep.SetClaimPhase(var claim, var phase, var volume) -> {
                 claim(claim).getStatus().setPhase(phase);
                 if (volume != null) {
                     claim(claim).getStatus().setCapacity(volume.getSpec().getCapacity());
                 }
             }
-            case Step.CallProvisioner(var claim, var provisioner) ->
+            case VolumeBindingStep.AnnotateProvisioner(var claim, var provisioner) ->
                     claim(claim)
                             .getMetadata()
                             .getAnnotations()
                             .put(StorageAnnotations.PROVISIONER, provisioner);
-            case Step.Provision(var claim, var storageClass, var node) ->
+            case VolumeBindingStep.Provision(var claim, var storageClass, var node) ->
                     provision(claim, storageClass);
-            case Step.Abandon(var claim, var node) -> {
+            case VolumeBindingStep.AbandonCopy(var claim, var node) -> {
                 erased.add("pvc-" + claim.getMetadata().getUid());
                 claims.remove(claim.getMetadata().getName());
             }
-            case Step.UnmarkClaim(var claim) ->
-                    claim(claim).getMetadata().setFinalizers(DirectoryClass.marked(claim, false));
-            case Step.GrowVolume(var volume, var size) ->
+            case VolumeBindingStep.RemovePopulatingFinalizer(var claim) ->
+                    claim(claim).getMetadata().setFinalizers(DirectoryStorageClass.marked(claim, false));
+            case VolumeBindingStep.ExpandVolume(var volume, var size) ->
                     volume(volume).getSpec().setCapacity(Map.of("storage", size));
-            case Step.SetVolumePhase(var volume, var phase, var message) ->
+            case VolumeBindingStep.SetVolumePhase(var volume, var phase, var message) ->
                     volumes.put(
                             volume.getMetadata().getName(),
                             new PersistentVolumeBuilder(volume(volume))
@@ -164,24 +164,24 @@ final class StorageModel {
                                     .withPhase(phase)
                                     .endStatus()
                                     .build());
-            case Step.ReleaseVolume(var volume, var entirely) -> {
+            case VolumeBindingStep.UnbindVolume(var volume, var entirely) -> {
                 if (entirely) {
                     volume(volume).getSpec().setClaimRef(null);
                 } else {
                     volume(volume).getSpec().getClaimRef().setUid(null);
                 }
             }
-            case Step.GuardVolume(var volume, var guarded) -> {
-                volume(volume).getMetadata().getFinalizers().remove(DirectoryClass.GUARD);
+            case VolumeBindingStep.SetProvisionerFinalizer(var volume, var guarded) -> {
+                volume(volume).getMetadata().getFinalizers().remove(DirectoryStorageClass.GUARD);
                 if (guarded) {
-                    volume(volume).getMetadata().getFinalizers().add(DirectoryClass.GUARD);
+                    volume(volume).getMetadata().getFinalizers().add(DirectoryStorageClass.GUARD);
                 }
             }
-            case Step.DeleteVolume(var volume) -> {
+            case VolumeBindingStep.DeleteVolume(var volume) -> {
                 erased.add(volume.getMetadata().getName());
                 volumes.remove(volume.getMetadata().getName());
             }
-            case Step.Tell(var object, var warning, var reason, var message) ->
+            case VolumeBindingStep.RecordEvent(var object, var warning, var reason, var message) ->
                     told.add(reason + ": " + message);
         }
     }
@@ -191,14 +191,14 @@ final class StorageModel {
                 volume("pvc-" + claim.getMetadata().getUid(), "1Gi")
                         .editMetadata()
                         .addToAnnotations(
-                                StorageAnnotations.PROVISIONED_BY, DirectoryClass.PROVISIONER)
+                                StorageAnnotations.PROVISIONED_BY, DirectoryStorageClass.PROVISIONER)
                         .endMetadata()
                         .editSpec()
                         .withCapacity(claim.getSpec().getResources().getRequests())
                         .withAccessModes(claim.getSpec().getAccessModes())
                         .withStorageClassName(storageClass.getMetadata().getName())
                         .withPersistentVolumeReclaimPolicy(storageClass.getReclaimPolicy())
-                        .withClaimRef(References.toVersion(claim))
+                        .withClaimRef(ObjectReferences.toVersion(claim))
                         .endSpec()
                         .build());
     }
@@ -216,7 +216,7 @@ final class StorageModel {
     }
 
     String phaseOf(String claim) {
-        return ClaimPlanner.phase(claims.get(claim));
+        return PvcBindingPlanner.phase(claims.get(claim));
     }
 
     String volumeOf(String claim) {

@@ -1,13 +1,13 @@
 package dev.kaptan.controller.replicas;
 
-import static dev.kaptan.controller.pods.Pods.NOW;
+import dev.kaptan.client.meta.Condition;
+import dev.kaptan.controller.pods.PodDeletionOrder;
+import dev.kaptan.controller.pods.PodFixtures;
+import dev.kaptan.controller.pods.PodState;
+import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.meta.Condition;
-import dev.kaptan.controller.pods.CheapestToLose;
-import dev.kaptan.controller.pods.PodState;
-import dev.kaptan.controller.pods.Pods;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 
 class ReplicaPlannerTest {
     static ReplicaOwner owner(int replicas, int minReadySeconds) {
-        return new ReplicaSetKind().view(set(replicas, minReadySeconds));
+        return new ReplicaSetAdapter().view(set(replicas, minReadySeconds));
     }
 
     private static ReplicaSet set(int replicas, int minReadySeconds) {
@@ -51,41 +51,41 @@ class ReplicaPlannerTest {
                 .build();
     }
 
-    private static Step plan(ReplicaOwner owner, List<Pod> owned) {
+    private static ReplicaStep plan(ReplicaOwner owner, List<Pod> owned) {
         return ReplicaPlanner.plan(owner, owned, owned, NOW);
     }
 
     @Test
     void createsWhatIsMissing() {
-        assertThat(plan(owner(3, 0), List.of(Pods.pending("a")))).isEqualTo(new Step.CreatePods(2));
+        assertThat(plan(owner(3, 0), List.of(PodFixtures.pending("a")))).isEqualTo(new ReplicaStep.CreatePods(2));
     }
 
     @Test
     void neverWritesMoreThanABurst() {
-        assertThat(plan(owner(2000, 0), List.of())).isEqualTo(new Step.CreatePods(500));
+        assertThat(plan(owner(2000, 0), List.of())).isEqualTo(new ReplicaStep.CreatePods(500));
     }
 
     @Test
     void aFinishedOrLeavingPodIsReplaced() {
         var owned =
                 List.of(
-                        Pods.phase(Pods.running("failed", "n"), "Failed"),
-                        Pods.terminating(Pods.running("leaving", "n")));
-        assertThat(plan(owner(2, 0), owned)).isEqualTo(new Step.CreatePods(2));
+                        PodFixtures.phase(PodFixtures.running("failed", "n"), "Failed"),
+                        PodFixtures.terminating(PodFixtures.running("leaving", "n")));
+        assertThat(plan(owner(2, 0), owned)).isEqualTo(new ReplicaStep.CreatePods(2));
     }
 
     @Test
     void aPodThatItsNodeRefusedIsNotReplacedAtOnce() {
-        var refused = Pods.phase(Pods.running("refused", "n"), "Failed");
+        var refused = PodFixtures.phase(PodFixtures.running("refused", "n"), "Failed");
         refused.getMetadata().setCreationTimestamp(NOW.toString());
         refused.getStatus().setReason("OutOfcpu");
         refused.getStatus().setStartTime(null);
         var owned = List.of(refused);
-        assertThat(plan(owner(1, 0), owned)).isEqualTo(new Step.Nothing());
+        assertThat(plan(owner(1, 0), owned)).isEqualTo(new ReplicaStep.NoAction());
         assertThat(ReplicaPlanner.lookAgain(owner(1, 0), owned, NOW))
                 .isEqualTo(Duration.ofSeconds(1));
         assertThat(ReplicaPlanner.plan(owner(1, 0), owned, owned, NOW.plusSeconds(1)))
-                .isEqualTo(new Step.CreatePods(1));
+                .isEqualTo(new ReplicaStep.CreatePods(1));
     }
 
     @Test
@@ -96,21 +96,21 @@ class ReplicaPlannerTest {
                         .withDeletionTimestamp("2026-01-01T00:00:00Z")
                         .endMetadata()
                         .build();
-        assertThat(plan(new ReplicaSetKind().view(deleted), List.of()))
-                .isEqualTo(new Step.Nothing());
+        assertThat(plan(new ReplicaSetAdapter().view(deleted), List.of()))
+                .isEqualTo(new ReplicaStep.NoAction());
     }
 
     @Test
     void losesTheCheapestFirst() {
-        var veteran = Pods.ready("veteran", "n1", NOW.minus(Duration.ofDays(30)));
-        var crowded = Pods.ready("crowded", "n2", NOW.minus(Duration.ofDays(30)));
-        var neighbour = Pods.ready("neighbour", "n2", NOW.minus(Duration.ofDays(60)));
-        var fresh = Pods.ready("fresh", "n3", NOW.minus(Duration.ofSeconds(1)));
-        var starting = Pods.running("starting", "n4");
-        var assigned = Pods.phase(Pods.running("assigned", "n5"), "Pending");
-        var unassigned = Pods.pending("unassigned");
+        var veteran = PodFixtures.ready("veteran", "n1", NOW.minus(Duration.ofDays(30)));
+        var crowded = PodFixtures.ready("crowded", "n2", NOW.minus(Duration.ofDays(30)));
+        var neighbour = PodFixtures.ready("neighbour", "n2", NOW.minus(Duration.ofDays(60)));
+        var fresh = PodFixtures.ready("fresh", "n3", NOW.minus(Duration.ofSeconds(1)));
+        var starting = PodFixtures.running("starting", "n4");
+        var assigned = PodFixtures.phase(PodFixtures.running("assigned", "n5"), "Pending");
+        var unassigned = PodFixtures.pending("unassigned");
         var all = List.of(veteran, crowded, neighbour, fresh, starting, assigned, unassigned);
-        var order = all.stream().sorted(CheapestToLose.among(all, NOW)).toList();
+        var order = all.stream().sorted(PodDeletionOrder.among(all, NOW)).toList();
         assertThat(order)
                 .extracting(pod -> pod.getMetadata().getName())
                 .startsWith("unassigned", "assigned", "starting")
@@ -120,25 +120,25 @@ class ReplicaPlannerTest {
 
     @Test
     void deletionCostGoesBeforeCrowding() {
-        var cheap = Pods.ready("cheap", "n1", NOW);
+        var cheap = PodFixtures.ready("cheap", "n1", NOW);
         cheap.getMetadata()
                 .setAnnotations(Map.of("controller.kubernetes.io/pod-deletion-cost", "-5"));
-        var crowded1 = Pods.ready("crowded1", "n2", NOW);
-        var crowded2 = Pods.ready("crowded2", "n2", NOW);
+        var crowded1 = PodFixtures.ready("crowded1", "n2", NOW);
+        var crowded2 = PodFixtures.ready("crowded2", "n2", NOW);
         var all = List.of(crowded1, crowded2, cheap);
-        assertThat(all.stream().min(CheapestToLose.among(all, NOW))).contains(cheap);
+        assertThat(all.stream().min(PodDeletionOrder.among(all, NOW))).contains(cheap);
     }
 
     @Test
     void theStatusCountsWhatIsThere() {
         var owned =
                 List.of(
-                        Pods.ready("new", "n", NOW.minusSeconds(5)),
-                        Pods.labelled(
-                                Pods.ready("old", "n", NOW.minusSeconds(60)),
+                        PodFixtures.ready("new", "n", NOW.minusSeconds(5)),
+                        PodFixtures.labelled(
+                                PodFixtures.ready("old", "n", NOW.minusSeconds(60)),
                                 Map.of("app", "web", "extra", "yes")),
-                        Pods.pending("pending"),
-                        Pods.terminating(Pods.running("leaving", "n")));
+                        PodFixtures.pending("pending"),
+                        PodFixtures.terminating(PodFixtures.running("leaving", "n")));
         var status = ReplicaPlanner.status(owner(3, 10), owned, null, NOW);
         assertThat(status).isEqualTo(new ReplicaStatus(3, 1, 2, 1, 1, 3, List.of()));
         assertThat(ReplicaPlanner.untilAvailable(owner(3, 10), owned, NOW))
@@ -147,7 +147,7 @@ class ReplicaPlannerTest {
 
     @Test
     void aFailureStandsInTheConditionsUntilItIsOver() {
-        var failure = new StepFailure("FailedCreate", new IllegalStateException("quota"));
+        var failure = new ReplicaFailure("FailedCreate", new IllegalStateException("quota"));
         var status = ReplicaPlanner.status(owner(3, 0), List.of(), failure, NOW);
         assertThat(status.conditions())
                 .containsExactly(
@@ -180,28 +180,28 @@ class ReplicaPlannerTest {
         var pods = new ArrayList<Pod>();
         int count = random.nextInt(0, 1200);
         for (int i = 0; i < count; i++) {
-            var pod = Pods.running("pod" + i, "node" + random.nextInt(5));
+            var pod = PodFixtures.running("pod" + i, "node" + random.nextInt(5));
             pods.add(
                     switch (random.nextInt(5)) {
-                        case 0 -> Pods.pending("pod" + i);
-                        case 1 -> Pods.ready(pod, NOW.minusSeconds(random.nextInt(1, 10_000)));
-                        case 2 -> Pods.terminating(pod);
-                        case 3 -> Pods.phase(pod, random.nextBoolean() ? "Failed" : "Succeeded");
+                        case 0 -> PodFixtures.pending("pod" + i);
+                        case 1 -> PodFixtures.ready(pod, NOW.minusSeconds(random.nextInt(1, 10_000)));
+                        case 2 -> PodFixtures.terminating(pod);
+                        case 3 -> PodFixtures.phase(pod, random.nextBoolean() ? "Failed" : "Succeeded");
                         default -> pod;
                     });
         }
         return pods;
     }
 
-    private static boolean carryOut(Step step, List<Pod> pods) {
+    private static boolean carryOut(ReplicaStep step, List<Pod> pods) {
         switch (step) {
-            case Step.CreatePods(int count) -> {
+            case ReplicaStep.CreatePods(int count) -> {
                 for (int i = 0; i < count; i++) {
-                    pods.add(Pods.pending("new" + pods.size()));
+                    pods.add(PodFixtures.pending("new" + pods.size()));
                 }
             }
-            case Step.DeletePods(List<Pod> victims) -> pods.removeAll(victims);
-            case Step.Nothing nothing -> {
+            case ReplicaStep.DeletePods(List<Pod> victims) -> pods.removeAll(victims);
+            case ReplicaStep.NoAction nothing -> {
                 return false;
             }
         }

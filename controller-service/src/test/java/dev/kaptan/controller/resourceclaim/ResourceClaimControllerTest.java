@@ -1,8 +1,8 @@
 package dev.kaptan.controller.resourceclaim;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -106,7 +106,7 @@ class ResourceClaimControllerTest {
         var meta = claim.getMetadata();
         assertThat(meta.getName()).startsWith("p-gpu-");
         assertThat(meta.getLabels()).containsEntry("team", "a");
-        assertThat(meta.getAnnotations()).containsEntry(GeneratedClaims.ENTRY, "gpu");
+        assertThat(meta.getAnnotations()).containsEntry(GeneratedResourceClaims.ENTRY, "gpu");
         assertThat(meta.getOwnerReferences().getFirst().getName()).isEqualTo("p");
         cluster.eventually(
                 "the Pod knows it",

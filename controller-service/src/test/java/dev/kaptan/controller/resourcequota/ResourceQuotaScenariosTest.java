@@ -1,9 +1,9 @@
 package dev.kaptan.controller.resourcequota;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.servicecidr;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.networking.v1.ServiceCIDR;
 

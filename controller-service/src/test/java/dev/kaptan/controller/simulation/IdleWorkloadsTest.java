@@ -1,10 +1,10 @@
 package dev.kaptan.controller.simulation;
 
+import dev.kaptan.controller.cronjob.CronJobController;
+import dev.kaptan.controller.job.JobController;
+import dev.kaptan.controller.ttlafterfinished.TtlAfterFinishedController;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.cronjob.CronJobController;
-import dev.kaptan.controller.finishedjobs.FinishedJobsController;
-import dev.kaptan.controller.job.JobController;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class IdleWorkloadsTest {
                         Instant.parse("2026-01-01T12:00:00Z"),
                         CronJobController::new,
                         JobController::new,
-                        FinishedJobsController::new)) {
+                        TtlAfterFinishedController::new)) {
             int timers = cluster.clock.waiting();
             for (int i = 0; i < CRON_JOBS; i++) {
                 cluster.apply(

@@ -1,13 +1,13 @@
 package dev.kaptan.controller.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.controller.cronjob.CronJobController;
 import dev.kaptan.controller.daemonset.DaemonSetController;
 import dev.kaptan.controller.job.JobController;
 import dev.kaptan.controller.pods.PodState;
 import dev.kaptan.controller.resourcequota.ResourceQuotaController;
 import dev.kaptan.controller.statefulset.StatefulSetController;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,15 +1,15 @@
 package dev.kaptan.controller.simulation;
 
-import dev.kaptan.api.engine.loopback.LoopbackServer;
-import dev.kaptan.client.account.AccountClients;
-import dev.kaptan.client.cache.Informers;
-import dev.kaptan.client.cache.SkipReport;
+import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.client.work.Controllers;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.serviceaccount.ServiceAccountClients;
+import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.loop.ParallelWrites;
@@ -43,13 +43,13 @@ public final class SimulatedCluster implements AutoCloseable {
     /** Far more than any step takes, for busy machines. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    public final MovedClock clock;
+    public final ManualClock clock;
     public final KubernetesClient client;
     private final KubernetesClient own;
     private final LoopbackServer server;
-    private final Controllers controllers;
-    private final Informers informers;
-    private final AccountClients accounts;
+    private final ControllerFactory controllers;
+    private final SharedInformers informers;
+    private final ServiceAccountClients accounts;
     private final EventRecorder events;
     private final ParallelWrites writes = new ParallelWrites(16);
     private final List<ControlLoop> loops = new ArrayList<>();
@@ -59,16 +59,16 @@ public final class SimulatedCluster implements AutoCloseable {
     @SafeVarargs
     public SimulatedCluster(Instant now, Function<ControllerContext, ControlLoop>... makers)
             throws IOException, InterruptedException {
-        clock = new MovedClock(now);
+        clock = new ManualClock(now);
         server = new LoopbackServer(clock);
         client = connect("simulation");
         own = connect("controllers");
         own.getConfiguration().setImpersonateUsername("system:kube-controller-manager");
         var meters = new SimpleMeterRegistry();
-        controllers = new Controllers(meters, clock, clock);
-        informers = new Informers(own, SkipReport.toLog());
+        controllers = new ControllerFactory(meters, clock, clock);
+        informers = new SharedInformers(own, SkippedObjectListener.toLog());
         events = new EventRecorder(EventSink.over(own), "simulation", "", clock, meters);
-        accounts = AccountClients.withTokens(own, "kube-system", clock);
+        accounts = ServiceAccountClients.withTokens(own, "kube-system", clock);
         var context =
                 new ControllerContext(
                         own,
@@ -190,7 +190,7 @@ public final class SimulatedCluster implements AutoCloseable {
                                 .withNewState()
                                 .withNewTerminated()
                                 .withExitCode(code)
-                                .withFinishedAt(Times.seconds(clock.instant()))
+                                .withFinishedAt(ApiTimestamps.seconds(clock.instant()))
                                 .endTerminated()
                                 .endState()
                                 .endContainerStatus()
@@ -208,7 +208,7 @@ public final class SimulatedCluster implements AutoCloseable {
                                 .addNewCondition()
                                 .withType("Ready")
                                 .withStatus("True")
-                                .withLastTransitionTime(Times.seconds(clock.instant()))
+                                .withLastTransitionTime(ApiTimestamps.seconds(clock.instant()))
                                 .endCondition()
                                 .endStatus()
                                 .build())

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.snapshot;
 
-import dev.kaptan.controller.directory.NodeDirectories;
+import dev.kaptan.controller.directory.NodeDirectoryClient;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -39,7 +39,7 @@ final class SnapshotModel {
     private int uids;
 
     SnapshotModel() {
-        snapshotClass("standard", NodeDirectories.DRIVER, "Delete", true);
+        snapshotClass("standard", NodeDirectoryClient.DRIVER, "Delete", true);
     }
 
     void snapshotClass(String name, String driver, String policy, boolean standard) {
@@ -48,7 +48,7 @@ final class SnapshotModel {
         made.put("deletionPolicy", policy);
         if (standard) {
             metadata(made)
-                    .put("annotations", new HashMap<>(Map.of(SnapshotKinds.DEFAULT_CLASS, "true")));
+                    .put("annotations", new HashMap<>(Map.of(SnapshotApi.DEFAULT_CLASS, "true")));
         }
         classes.put(name, made);
     }
@@ -112,7 +112,7 @@ final class SnapshotModel {
                             .withNewMetadata()
                             .withName("pvc-" + name)
                             .addToAnnotations(
-                                    "pv.kubernetes.io/provisioned-by", NodeDirectories.DRIVER)
+                                    "pv.kubernetes.io/provisioned-by", NodeDirectoryClient.DRIVER)
                             .endMetadata()
                             .withNewSpec()
                             .withNewClaimRef()
@@ -128,22 +128,22 @@ final class SnapshotModel {
                 Serialization.asJson(object), GenericKubernetesResource.class);
     }
 
-    List<Step> plan(String name) {
-        var snapshot = new Snapshot(typed(snapshots.get(name)));
+    List<SnapshotStep> plan(String name) {
+        var snapshot = new VolumeSnapshotView(typed(snapshots.get(name)));
         var content = contents.get(snapshot.contentName());
         var claim = snapshot.claim() == null ? null : claims.get(snapshot.claim());
         var volume = claim == null ? null : volumes.get(claim.getSpec().getVolumeName());
         return SnapshotPlanner.plan(
-                new SnapshotView(
+                new SnapshotSyncState(
                         snapshot,
-                        content == null ? null : new Content(typed(content)),
+                        content == null ? null : new SnapshotContentView(typed(content)),
                         classes.values().stream().map(SnapshotModel::typed).toList(),
                         claim,
                         volume,
                         volume == null ? null : "n1",
                         restored.contains(name),
                         snapshots.values().stream()
-                                .map(each -> new Snapshot(typed(each)))
+                                .map(each -> new VolumeSnapshotView(typed(each)))
                                 .filter(each -> !each.uid().equals(snapshot.uid()))
                                 .anyMatch(each ->
                                         snapshot.claim() != null
@@ -160,7 +160,7 @@ final class SnapshotModel {
                 changed |= snapshots.containsKey(name) && carryOut(plan(name));
             }
             for (var name : List.copyOf(contents.keySet())) {
-                changed |= carryOut(ContentPlanner.plan(new Content(typed(contents.get(name)))));
+                changed |= carryOut(SnapshotContentPlanner.plan(new SnapshotContentView(typed(contents.get(name)))));
             }
             if (!changed) {
                 return;
@@ -169,27 +169,27 @@ final class SnapshotModel {
         throw new AssertionError("plans never end: " + snapshots + contents + told);
     }
 
-    private boolean carryOut(List<Step> steps) {
+    private boolean carryOut(List<SnapshotStep> steps) {
         boolean changed = false;
         for (var step : steps) {
             switch (step) {
-                case Step.Patch patch -> {
+                case SnapshotStep.Patch patch -> {
                     patch(patch);
                     changed = true;
                 }
-                case Step.Create(var content) -> {
+                case SnapshotStep.Create(var content) -> {
                     var made = object("VolumeSnapshotContent", name(content), null);
                     merge(made, content);
                     contents.putIfAbsent(name(content), made);
                     changed = true;
                 }
-                case Step.Delete(var content) -> {
+                case SnapshotStep.Delete(var content) -> {
                     delete(contents, content.name());
                     changed = true;
                 }
-                case Step.Tell tell -> told.add(tell.reason() + ": " + tell.message());
-                case Step.Retry retry -> {}
-                case Step.AtNode waiting -> changed |= askNode(waiting);
+                case SnapshotStep.RecordEvent tell -> told.add(tell.reason() + ": " + tell.message());
+                case SnapshotStep.Retry retry -> {}
+                case SnapshotStep.NodeStep waiting -> changed |= askNode(waiting);
             }
         }
         return changed;
@@ -199,27 +199,27 @@ final class SnapshotModel {
         return ((Map<?, ?>) content.get("metadata")).get("name").toString();
     }
 
-    private boolean askNode(Step.AtNode step) {
+    private boolean askNode(SnapshotStep.NodeStep step) {
         if (!nodeAnswers) {
             return false;
         }
         var content = step.content();
         var directory = "snapshot-" + content.snapshotUid();
         switch (step) {
-            case Step.Take take -> {
+            case SnapshotStep.CreateOnNode take -> {
                 data.add(directory);
                 show(content, "n1/" + directory);
             }
-            case Step.Find find -> show(content, content.preparedHandle());
-            case Step.Erase erase -> {
+            case SnapshotStep.CheckOnNode find -> show(content, content.preparedHandle());
+            case SnapshotStep.DeleteOnNode erase -> {
                 data.remove(directory);
-                patch(ContentPlanner.release(content));
+                patch(SnapshotContentPlanner.release(content));
             }
         }
         return true;
     }
 
-    private void show(Content content, String handle) {
+    private void show(SnapshotContentView content, String handle) {
         var status =
                 Map.of(
                         "readyToUse",
@@ -230,10 +230,10 @@ final class SnapshotModel {
                         1_767_268_800_000_000_000L,
                         "restoreSize",
                         1L << 30);
-        patch(new Step.Patch(content.object(), true, Map.of("status", status)));
+        patch(new SnapshotStep.Patch(content.object(), true, Map.of("status", status)));
     }
 
-    private void patch(Step.Patch patch) {
+    private void patch(SnapshotStep.Patch patch) {
         var name = patch.object().getMetadata().getName();
         if (patch.object() instanceof PersistentVolumeClaim claim) {
             var tree = tree(claim);

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.snapshot;
 
+import dev.kaptan.controller.crd.BundledCrds;
+import dev.kaptan.controller.directory.NodeDirectoryClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.definition.BundledKinds;
-import dev.kaptan.controller.directory.NodeDirectories;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -37,7 +37,7 @@ class SnapshotPlannerTest {
         model.snapshot("s", null, CLAIM, "c");
         model.nodeAnswers = false;
         model.settle();
-        assertThat(finalizersOf("c")).as("while it is copied").contains(SnapshotKinds.CLAIM);
+        assertThat(finalizersOf("c")).as("while it is copied").contains(SnapshotApi.CLAIM);
         assertThat(model.shown("s", "status", "readyToUse")).isEqualTo(false);
         model.nodeAnswers = true;
         model.settle();
@@ -80,7 +80,7 @@ class SnapshotPlannerTest {
                 .isEqualTo(
                         "Failed to get snapshot class with error"
                             + " volumesnapshotclass.snapshot.storage.k8s.io \"missing\" not found");
-        model.snapshotClass("second", NodeDirectories.DRIVER, "Delete", true);
+        model.snapshotClass("second", NodeDirectoryClient.DRIVER, "Delete", true);
         model.snapshot("torn", null, CLAIM, "c");
         model.settle();
         assertThat(message("torn")).endsWith("2 default snapshot classes were found");
@@ -88,7 +88,7 @@ class SnapshotPlannerTest {
 
     @Test
     void removesTheDataWithItsSnapshotOnlyWhereThePolicySaysSo() {
-        model.snapshotClass("keep", NodeDirectories.DRIVER, "Retain", false);
+        model.snapshotClass("keep", NodeDirectoryClient.DRIVER, "Retain", false);
         model.claim("c", true);
         model.snapshot("goes", "standard", CLAIM, "c");
         model.snapshot("stays", "keep", CLAIM, "c");
@@ -121,7 +121,7 @@ class SnapshotPlannerTest {
                         "spec",
                         Map.of(
                                 "driver",
-                                NodeDirectories.DRIVER,
+                                NodeDirectoryClient.DRIVER,
                                 "deletionPolicy",
                                 "Retain",
                                 "source",
@@ -165,7 +165,7 @@ class SnapshotPlannerTest {
         for (var name : new String[] {"csi", null, "missing"}) {
             var snapshot = model.snapshot("s", name, CLAIM, "c");
             assertThat(model.plan("s")).isEmpty();
-            SnapshotModel.metadata(snapshot).put("finalizers", List.of(SnapshotKinds.AS_SOURCE));
+            SnapshotModel.metadata(snapshot).put("finalizers", List.of(SnapshotApi.AS_SOURCE));
             SnapshotModel.metadata(snapshot).put("deletionTimestamp", "2026-01-01T12:00:00Z");
             assertThat(model.plan("s")).isEmpty();
         }
@@ -193,7 +193,7 @@ class SnapshotPlannerTest {
         snapshot.put("status", new java.util.HashMap<>(Map.of("error", theirs)));
         model.settle();
         assertThat(message("s")).isEqualTo("seen otherwise");
-        assertThat(model.plan("s")).containsExactly(new Step.Retry());
+        assertThat(model.plan("s")).containsExactly(new SnapshotStep.Retry());
         model.now = model.now.plusSeconds(30);
         model.settle();
         assertThat(message("s")).contains("cannot get claim");
@@ -211,7 +211,7 @@ class SnapshotPlannerTest {
     @ValueSource(strings = {"volumesnapshotclasses", "volumesnapshotcontents", "volumesnapshots"})
     void definitionsHaveNoExpressions(String kind) {
         var definition =
-                BundledKinds.read(SnapshotKinds.class, kind, new KubernetesSerialization());
+                BundledCrds.read(SnapshotApi.class, kind, new KubernetesSerialization());
         assertThat(definition.getMetadata().getName()).isEqualTo(kind + ".snapshot.storage.k8s.io");
         assertThat(Serialization.asJson(definition)).doesNotContain("x-kubernetes-validations");
     }
@@ -222,7 +222,7 @@ class SnapshotPlannerTest {
         for (int seed = 0; seed < 300; seed++) {
             var random = new SplittableRandom(seed);
             var world = new SnapshotModel();
-            world.snapshotClass("keep", NodeDirectories.DRIVER, "Retain", false);
+            world.snapshotClass("keep", NodeDirectoryClient.DRIVER, "Retain", false);
             var done = new ArrayList<String>();
             for (int i = 0; i < 8; i++) {
                 done.add(disturb(world, random));
@@ -242,7 +242,7 @@ class SnapshotPlannerTest {
             assertThat(world.claims.values())
                     .as("seed %s: %s", seed, done)
                     .noneMatch(claim ->
-                            claim.getMetadata().getFinalizers().contains(SnapshotKinds.CLAIM));
+                            claim.getMetadata().getFinalizers().contains(SnapshotApi.CLAIM));
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.statefulset;
 
+import dev.kaptan.controller.simulation.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,10 +1,10 @@
 package dev.kaptan.junit;
 
-import dev.kaptan.api.engine.loopback.LoopbackServer;
+import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.junit.manifest.ManifestFile;
 import dev.kaptan.junit.report.ClusterReport;
-import dev.kaptan.junit.server.NodeFiles;
+import dev.kaptan.junit.server.SimulatedNodeResponses;
 import dev.kaptan.junit.server.StoredObjects;
 import dev.kaptan.junit.time.ClusterClock;
 
@@ -59,7 +59,7 @@ public final class Kaptan implements AutoCloseable {
     private final KubernetesSerialization serialization = new KubernetesSerialization();
 
     private final LoopbackServer server;
-    private final Components components;
+    private final ClusterComponents components;
     private final KubernetesClient client;
     private final List<KubernetesClient> clients = new CopyOnWriteArrayList<>();
     private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
@@ -71,10 +71,10 @@ public final class Kaptan implements AutoCloseable {
         // parts with the class loader of the thread, so it gets one that has the caller's.
         var connection =
                 CompletableFuture.supplyAsync(
-                        () -> Components.connect(LoopbackServer.url(http)),
+                        () -> ClusterComponents.connect(LoopbackServer.url(http)),
                         task -> new Thread(task, "kaptan-connection").start());
-        server = new LoopbackServer(http, clock.time(), options.rbac(), NodeFiles.ANSWERS);
-        components = new Components(connection.join(), options.nodes(), clock);
+        server = new LoopbackServer(http, clock.time(), options.rbac(), SimulatedNodeResponses.ANSWERS);
+        components = new ClusterComponents(connection.join(), options.nodes(), clock);
         client = client("default");
     }
 
@@ -118,7 +118,7 @@ public final class Kaptan implements AutoCloseable {
      *     {@link KaptanTest}
      */
     public static @Nullable Kaptan behind(Class<?> testClass) {
-        var running = RunningCluster.behind(testClass);
+        var running = TestClassCluster.behind(testClass);
         return running == null ? null : running.cluster();
     }
 

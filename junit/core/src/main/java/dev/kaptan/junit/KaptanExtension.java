@@ -39,13 +39,13 @@ final class KaptanExtension
 
     private static void start(ExtensionContext context) {
         var store = context.getStore(STORE);
-        var running = RunningCluster.of(context.getRequiredTestClass());
+        var running = TestClassCluster.of(context.getRequiredTestClass());
         store.put(Kaptan.class, running.cluster());
-        store.put(Owner.class, new Owner(context.getUniqueId(), running));
+        store.put(ClusterOwner.class, new ClusterOwner(context.getUniqueId(), running));
     }
 
     /** The class whose end is the cluster's. */
-    private record Owner(String context, RunningCluster running) {}
+    private record ClusterOwner(String context, TestClassCluster running) {}
 
     private static void apply(Kaptan cluster, AnnotatedElement annotated, String namespace) {
         AnnotationSupport.findAnnotation(annotated, Manifests.class)
@@ -58,7 +58,7 @@ final class KaptanExtension
     @Override
     public void afterAll(ExtensionContext context) {
         var store = context.getStore(STORE);
-        var owner = store.get(Owner.class, Owner.class);
+        var owner = store.get(ClusterOwner.class, ClusterOwner.class);
         if (owner != null && owner.context.equals(context.getUniqueId())) {
             owner.running.end();
         }
@@ -114,6 +114,6 @@ final class KaptanExtension
             var test = test(context);
             return test == null ? cluster.client() : test.client();
         }
-        return OfficialClient.of(cluster.url());
+        return OfficialClientFactory.of(cluster.url());
     }
 }

@@ -49,8 +49,8 @@ final class TestNamespace {
     }
 
     /** What the cluster looks like, to stand below a test's failure. */
-    ClusterState report(String test) {
-        return new ClusterState(
+    NamespaceDiagnostics report(String test) {
+        return new NamespaceDiagnostics(
                 "namespace " + name + " after " + test + ":\n" + cluster.report(name));
     }
 

@@ -81,7 +81,7 @@ class KaptanExtensionTest {
         }
 
         @Nested
-        class Within {
+        class NestedTests {
             @Test
             void sharesTheClusterButNoNamespace(Kaptan cluster, KubernetesClient client) {
                 assertThat(cluster.client().nodes().list().getItems()).isEmpty();
@@ -103,7 +103,7 @@ class KaptanExtensionTest {
         }
     }
 
-    private static final class Failures implements TestExecutionListener {
+    private static final class FailureCollector implements TestExecutionListener {
         final List<Throwable> seen = new ArrayList<>();
 
         @Override
@@ -114,7 +114,7 @@ class KaptanExtensionTest {
 
     @Test
     void testsHaveNamespacesOfTheirOwnAndAFailureShowsWhatHappenedThere() {
-        var failures = new Failures();
+        var failures = new FailureCollector();
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()

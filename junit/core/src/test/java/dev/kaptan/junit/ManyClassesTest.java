@@ -74,7 +74,7 @@ class ManyClassesTest {
             Files.writeString(
                     source,
                     """
-                    public class Neighbour%1$d extends dev.kaptan.junit.Neighbour {
+                    public class Neighbour%1$d extends dev.kaptan.junit.IsolatedClusterTestBase {
                         public Neighbour%1$d() { super(%1$d); }
                     }
                     """
@@ -101,6 +101,6 @@ class ManyClassesTest {
     }
 
     private static long held() {
-        return Neighbour.CLUSTERS.stream().filter(each -> each.get() != null).count();
+        return IsolatedClusterTestBase.CLUSTERS.stream().filter(each -> each.get() != null).count();
     }
 }

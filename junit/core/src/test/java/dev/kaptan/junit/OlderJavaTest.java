@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
 /** The first test of docs/junit.md, word for word, on the JVMs that projects have. */
 class OlderJavaTest {
 
-    private static final Path GUIDE = Path.of("../docs/junit.md");
+    private static final Path GUIDE = Path.of("../../docs/junit.md");
 
     /** Runs test classes as builds do, which end the JVM whatever threads a library leaves. */
     private static final String RUN =

@@ -1,10 +1,10 @@
 package dev.kaptan.example;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.junit.Kaptan;
 import dev.kaptan.junit.KaptanTest;
 import dev.kaptan.junit.Manifests;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class GreeterTest {
     }
 
     @Nested
-    class Within {
+    class NestedTests {
         @Test
         void hasTheSameCluster(Kaptan cluster) {
             greeter.greet("grace");

@@ -1,8 +1,8 @@
 package dev.kaptan.cel;
 
+import dev.kaptan.cel.program.CelProgram;
 import dev.kaptan.cel.program.CompileException;
-import dev.kaptan.cel.program.Environment;
-import dev.kaptan.cel.program.Program;
+import dev.kaptan.cel.program.ExpressionEnvironment;
 import dev.kaptan.cel.schema.SchemaType;
 import dev.kaptan.cel.type.DeclaredType;
 
@@ -21,21 +21,21 @@ import java.util.Map;
  * @param messageError why that one does not compile
  */
 record CompiledRule(
-        RuleDeclaration declaration,
-        @Nullable Program program,
+        ValidationRule declaration,
+        @Nullable CelProgram program,
         @Nullable String error,
-        @Nullable Program message,
+        @Nullable CelProgram message,
         @Nullable String messageError) {
 
     static final String SELF = "self";
     static final String OLD_SELF = "oldSelf";
 
     /** Compiles the rules of one schema. */
-    static List<CompiledRule> all(List<RuleDeclaration> rules, SchemaType type) {
-        Environment plain = null;
-        Environment optional = null;
+    static List<CompiledRule> all(List<ValidationRule> rules, SchemaType type) {
+        ExpressionEnvironment plain = null;
+        ExpressionEnvironment optional = null;
         var compiled = new ArrayList<CompiledRule>();
-        for (RuleDeclaration rule : rules) {
+        for (ValidationRule rule : rules) {
             if (rule.oldSelfMayMiss()) {
                 optional = optional == null ? environment(type, true) : optional;
                 compiled.add(compile(rule, optional));
@@ -47,14 +47,14 @@ record CompiledRule(
         return compiled;
     }
 
-    private static Environment environment(SchemaType type, boolean optional) {
+    private static ExpressionEnvironment environment(SchemaType type, boolean optional) {
         DeclaredType self = type.declared();
-        return new Environment(
+        return new ExpressionEnvironment(
                 Map.of(SELF, self, OLD_SELF, optional ? DeclaredType.optional(self) : self));
     }
 
-    private static CompiledRule compile(RuleDeclaration rule, Environment environment) {
-        Program program = null;
+    private static CompiledRule compile(ValidationRule rule, ExpressionEnvironment environment) {
+        CelProgram program = null;
         String error = null;
         try {
             program = environment.compile(rule.rule());
@@ -65,7 +65,7 @@ record CompiledRule(
         } catch (CompileException e) {
             error = e.getMessage();
         }
-        Program message = null;
+        CelProgram message = null;
         String messageError = null;
         if (!rule.messageExpression().isEmpty()) {
             try {

@@ -1,8 +1,8 @@
 package dev.kaptan.cel;
 
-import dev.kaptan.api.model.rule.ObjectChecker;
-import dev.kaptan.api.model.rule.ObjectChecker.Verdict;
-import dev.kaptan.api.model.rule.RuleCompiler;
+import dev.kaptan.api.model.rule.CelRuleValidator;
+import dev.kaptan.api.model.rule.CelRuleValidator.ValidationResult;
+import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -14,7 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 
 /** Validation rules of custom resources in the Common Expression Language. */
-public final class CustomResourceRules implements RuleCompiler {
+public final class CustomResourceRules implements ValidationRuleCompiler {
 
     @Override
     public List<Cause> malformed(ObjectNode schema, String path) {
@@ -24,7 +24,7 @@ public final class CustomResourceRules implements RuleCompiler {
     }
 
     private static void malformed(ObjectNode schema, String path, FieldErrors errors) {
-        RuleSyntax.check(schema, path, errors);
+        RuleFieldValidator.check(schema, path, errors);
         for (String name : List.of("additionalProperties", "items", "not")) {
             if (schema.path(name) instanceof ObjectNode part) {
                 malformed(part, path + "." + name, errors);
@@ -49,26 +49,26 @@ public final class CustomResourceRules implements RuleCompiler {
         if (!mentionsRules(schema) || schema.equals(stored)) {
             return List.of();
         }
-        List<Cause> objections = RuleAcceptance.objections(schema, path);
+        List<Cause> objections = CrdRuleValidator.objections(schema, path);
         if (objections.isEmpty() || stored == null) {
             return objections;
         }
-        var accepted = new HashSet<>(RuleAcceptance.objections(stored, path));
+        var accepted = new HashSet<>(CrdRuleValidator.objections(stored, path));
         return objections.stream().filter(each -> !accepted.contains(each)).toList();
     }
 
     private static boolean mentionsRules(ObjectNode schema) {
-        return schema.findValue(RuleDeclaration.FIELD) != null;
+        return schema.findValue(ValidationRule.FIELD) != null;
     }
 
     @Override
-    public ObjectChecker checker(ObjectNode schema) {
+    public CelRuleValidator checker(ObjectNode schema) {
         RuleTree rules = mentionsRules(schema) ? RuleTree.of(schema.deepCopy()) : null;
         return rules == null
-                ? (object, old) -> Verdict.ACCEPTED
+                ? (object, old) -> ValidationResult.ACCEPTED
                 : (object, old) -> {
-                    RuleErrors errors = RuleRun.of(rules, object, old);
-                    return new Verdict(errors.causes(), errors.warnings());
+                    RuleErrors errors = RuleEvaluation.of(rules, object, old);
+                    return new ValidationResult(errors.causes(), errors.warnings());
                 };
     }
 }

@@ -30,7 +30,7 @@ final class RuleErrors {
     }
 
     /** A value that breaks a rule. */
-    void broken(String path, JsonNode value, RuleDeclaration rule, String detail, boolean letPass) {
+    void broken(String path, JsonNode value, ValidationRule rule, String detail, boolean letPass) {
         Cause cause = cause(shown(path), value, rule, detail);
         if (letPass) {
             warnings.add(cause.field() + ": " + cause.message());
@@ -39,7 +39,7 @@ final class RuleErrors {
         }
     }
 
-    private static Cause cause(String path, JsonNode value, RuleDeclaration rule, String detail) {
+    private static Cause cause(String path, JsonNode value, ValidationRule rule, String detail) {
         String scalar = value.isContainer() ? "" : " " + value;
         return switch (rule.reason()) {
             case "FieldValueForbidden" ->

@@ -20,13 +20,13 @@ final class RuleTree {
 
     private final ObjectNode schema;
     private final SchemaType type;
-    private final List<RuleDeclaration> declarations;
+    private final List<ValidationRule> declarations;
     private final Map<String, RuleTree> properties = new LinkedHashMap<>();
     private final List<RuleTree> sameValue = new ArrayList<>();
     private @Nullable RuleTree elements;
     private volatile @Nullable List<CompiledRule> compiled;
 
-    private RuleTree(ObjectNode schema, SchemaType type, List<RuleDeclaration> declarations) {
+    private RuleTree(ObjectNode schema, SchemaType type, List<ValidationRule> declarations) {
         this.schema = schema;
         this.type = type;
         this.declarations = declarations;
@@ -42,7 +42,7 @@ final class RuleTree {
      * @param rules where the rules stand: the schema itself or a part of its {@code allOf}
      */
     private static @Nullable RuleTree read(ObjectNode rules, ObjectNode schema, SchemaType type) {
-        var tree = new RuleTree(schema, type, RuleDeclaration.of(rules));
+        var tree = new RuleTree(schema, type, ValidationRule.of(rules));
         for (var property : rules.path("properties").properties()) {
             String name = property.getKey();
             RuleTree branch =

@@ -1,8 +1,8 @@
 package dev.kaptan.cel;
 
+import dev.kaptan.api.model.status.Status.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.kaptan.service;
 
-import dev.kaptan.service.concurrent.WaitingThreads;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +54,7 @@ public final class DeferredBind implements AutoCloseable {
     public static DeferredBind start(InetSocketAddress address, Binder binder) {
         var bind = new DeferredBind(address, binder);
         if (!bind.attempt(0)) {
-            WaitingThreads.builder().name("bind-" + address.getPort()).start(bind::retry);
+            BlockingIoThreads.builder().name("bind-" + address.getPort()).start(bind::retry);
         }
         return bind;
     }

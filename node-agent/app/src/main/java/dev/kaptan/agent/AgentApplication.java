@@ -1,12 +1,12 @@
 package dev.kaptan.agent;
 
 import dev.kaptan.agent.boot.AgentConfiguration;
-import dev.kaptan.agent.boot.CertificateMeters;
-import dev.kaptan.agent.boot.SharedHost;
-import dev.kaptan.agent.shutdown.NodeShutdown;
+import dev.kaptan.agent.boot.metrics.CertificateMetrics;
+import dev.kaptan.agent.boot.network.SharedHost;
+import dev.kaptan.agent.shutdown.NodeShutdownManager;
 import dev.kaptan.client.boot.ServiceDefaults;
-import dev.kaptan.service.AddressCache;
-import dev.kaptan.service.HeapKeeper;
+import dev.kaptan.service.HeapShrinker;
+import dev.kaptan.service.JvmDnsCache;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -38,24 +38,24 @@ public final class AgentApplication {
 
     /** How much longer than others a service may take to stop: an agent may end its Pods first. */
     public static Duration stopTime(ApplicationContext service) {
-        return service.getBeanProvider(NodeShutdown.class).stream()
-                .map(NodeShutdown::longest)
+        return service.getBeanProvider(NodeShutdownManager.class).stream()
+                .map(NodeShutdownManager::longest)
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Counts that a certificate of an agent could not be renewed; others have none. */
     public static void notRenewed(ApplicationContext service, boolean serving) {
-        service.getBeanProvider(CertificateMeters.class).stream()
+        service.getBeanProvider(CertificateMetrics.class).stream()
                 .forEach(
                         serving
-                                ? CertificateMeters::servingNotRenewed
-                                : CertificateMeters::clientNotRenewed);
+                                ? CertificateMetrics::servingNotRenewed
+                                : CertificateMetrics::clientNotRenewed);
     }
 
     public static void main(String[] args) {
-        AddressCache.shorten();
+        JvmDnsCache.shorten();
         var context = start(args);
         Runtime.getRuntime().addShutdownHook(new Thread(context::close, "agent-shutdown"));
-        HeapKeeper.start();
+        HeapShrinker.start();
     }
 }

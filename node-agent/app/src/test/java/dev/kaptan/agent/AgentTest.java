@@ -1,18 +1,18 @@
 package dev.kaptan.agent;
 
-import static dev.kaptan.agent.testing.Pods.bound;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
-import dev.kaptan.agent.testing.TestApi;
+import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.agent.worker.PodWorkers;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
-import dev.kaptan.runtime.memory.Behaviour;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+import static dev.kaptan.agent.testing.TestPods.bound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.Node;
@@ -46,7 +46,7 @@ class AgentTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
     @TempDir static Path directory;
-    private static TestApi api;
+    private static TestApiServer api;
     private static TestPki pki;
     private static InMemoryContainerRuntime runtime;
     private static AgentUnderTest agent;
@@ -54,11 +54,11 @@ class AgentTest {
 
     @BeforeAll
     static void startAgent() throws Exception {
-        api = new TestApi();
+        api = new TestApiServer();
         pki = new TestPki(directory);
         runtime =
                 new InMemoryContainerRuntime(
-                        Clock.systemUTC(), spec -> Behaviour.runsForever().writing("hello"));
+                        Clock.systemUTC(), spec -> SimulatedBehavior.runsForever().writing("hello"));
         runtime.withImage("busybox:1.36").refusingImage("nowhere:1", "no such host");
         agent = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime);
         registered = AgentUnderTest.giveAddresses(api);
@@ -165,7 +165,7 @@ class AgentTest {
         assertThat(workers.remind(uid)).isTrue();
         runtime.containers().stream()
                 .filter(each -> each.pod().name().equals("job"))
-                .forEach(each -> runtime.end(each.id(), 0, ContainerState.Cause.ENDED));
+                .forEach(each -> runtime.end(each.id(), 0, ContainerState.ExitCause.ENDED));
         await("job", each -> "Succeeded".equals(each.getStatus().getPhase()));
         Eventually.isTrue(SOON, () -> !workers.remind(uid));
         api.delete("job");

@@ -1,19 +1,19 @@
 package dev.kaptan.agent;
 
-import static dev.kaptan.agent.testing.Pods.bound;
+import dev.kaptan.agent.device.TestResourceClaims;
+import dev.kaptan.agent.testing.AgentUnderTest;
+import dev.kaptan.agent.testing.Eventually;
+import dev.kaptan.agent.testing.TestApiServer;
+import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.dra.driver.FakeDraDriver;
+import dev.kaptan.dra.driver.FakeDraService;
+import dev.kaptan.runtime.EnvironmentVariable;
+import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+import static dev.kaptan.agent.testing.TestPods.bound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.device.Claims;
-import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
-import dev.kaptan.agent.testing.TestApi;
-import dev.kaptan.agent.testing.TestPki;
-import dev.kaptan.dra.driver.VariableDevices;
-import dev.kaptan.dra.driver.VariableDriver;
-import dev.kaptan.runtime.EnvironmentVariable;
-import dev.kaptan.runtime.memory.Behaviour;
-import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -38,28 +38,28 @@ class DevicesTest {
 
     @TempDir Path directory;
     private final Map<String, List<EnvironmentVariable>> started = new ConcurrentHashMap<>();
-    private TestApi api;
+    private TestApiServer api;
     private TestPki pki;
     private InMemoryContainerRuntime runtime;
-    private VariableDevices devices;
-    private VariableDriver driver;
+    private FakeDraService devices;
+    private FakeDraDriver driver;
     private AgentUnderTest agent;
 
     @BeforeEach
     void start() throws Exception {
-        api = new TestApi();
+        api = new TestApiServer();
         pki = new TestPki(directory);
         runtime =
                 new InMemoryContainerRuntime(
                         Clock.systemUTC(),
                         spec -> {
                             started.put(spec.pod().name(), spec.env());
-                            return Behaviour.runsForever();
+                            return SimulatedBehavior.runsForever();
                         });
         runtime.withImage("busybox:1.36");
-        devices = new VariableDevices(Files.createDirectories(directory.resolve("cdi")));
+        devices = new FakeDraService(Files.createDirectories(directory.resolve("cdi")));
         driver =
-                new VariableDriver(
+                new FakeDraDriver(
                                 DRIVER, "v1.DRAPlugin", directory.resolve("data/kubelet"), devices)
                         .start();
         agent = startAgent();
@@ -85,14 +85,14 @@ class DevicesTest {
 
     /** A Pod with a claim that is allocated and reserved for it, as the scheduler leaves both. */
     private void pod(String name) {
-        var pod = api.create(Claims.using("claim-of-" + name, bound(name, "busybox:1.36")));
+        var pod = api.create(TestResourceClaims.using("claim-of-" + name, bound(name, "busybox:1.36")));
         api.merge(
                 api.pods(name).subresource("status"),
                 """
                 {"status": {"resourceClaimStatuses": [
                   {"name": "device", "resourceClaimName": "made-for-it"}]}}
                 """);
-        var claim = Claims.claim("claim-of-" + name, DRIVER, pod.getMetadata().getUid());
+        var claim = TestResourceClaims.claim("claim-of-" + name, DRIVER, pod.getMetadata().getUid());
         var created = api.create(claim);
         created.setStatus(claim.getStatus());
         api.report(created);

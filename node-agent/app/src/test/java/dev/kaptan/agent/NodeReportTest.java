@@ -1,13 +1,13 @@
 package dev.kaptan.agent;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
-import dev.kaptan.agent.testing.TestApi;
+import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
-import dev.kaptan.runtime.memory.Behaviour;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -29,8 +29,8 @@ class NodeReportTest {
     void aReportThatWasRefusedIsRepeatedAtOnce(@TempDir Path directory) throws Exception {
         var pki = new TestPki(directory);
         var runtime =
-                new InMemoryContainerRuntime(Clock.systemUTC(), spec -> Behaviour.runsForever());
-        try (var api = new TestApi()) {
+                new InMemoryContainerRuntime(Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
+        try (var api = new TestApiServer()) {
             try (var first = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime)) {
                 Eventually.get(SOON, api::node);
                 assertThat(first.url("/")).isNotEmpty();
@@ -56,7 +56,7 @@ class NodeReportTest {
                 .build();
     }
 
-    private static String heartbeat(TestApi api) {
+    private static String heartbeat(TestApiServer api) {
         return api.node().getStatus().getConditions().stream()
                 .filter(each -> each.getType().equals("Ready"))
                 .findFirst()

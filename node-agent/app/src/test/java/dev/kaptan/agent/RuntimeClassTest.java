@@ -1,15 +1,15 @@
 package dev.kaptan.agent;
 
-import static dev.kaptan.agent.testing.Pods.bound;
+import dev.kaptan.agent.testing.AgentUnderTest;
+import dev.kaptan.agent.testing.Eventually;
+import dev.kaptan.agent.testing.TestApiServer;
+import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+import static dev.kaptan.agent.testing.TestPods.bound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
-import dev.kaptan.agent.testing.TestApi;
-import dev.kaptan.agent.testing.TestPki;
-import dev.kaptan.runtime.memory.Behaviour;
-import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -37,9 +37,9 @@ class RuntimeClassTest {
     void tellsOfAMissingClassAndStartsThePodOnceItIsThere(@TempDir Path directory)
             throws Exception {
         var runtime =
-                new InMemoryContainerRuntime(Clock.systemUTC(), spec -> Behaviour.runsForever())
+                new InMemoryContainerRuntime(Clock.systemUTC(), spec -> SimulatedBehavior.runsForever())
                         .withImage("busybox:1.36");
-        try (var api = new TestApi();
+        try (var api = new TestApiServer();
                 var agent =
                         AgentUnderTest.start(
                                 api, directory.resolve("data"), new TestPki(directory), runtime)) {

@@ -1,21 +1,21 @@
 package dev.kaptan.agent;
 
+import dev.kaptan.agent.testing.AgentUnderTest;
+import dev.kaptan.agent.testing.Eventually;
+import dev.kaptan.agent.testing.SpdyTestClient;
+import dev.kaptan.agent.testing.TestApiServer;
+import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.ExecResult;
+import dev.kaptan.runtime.memory.ContainerScript;
+import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
-import dev.kaptan.agent.testing.Pods;
-import dev.kaptan.agent.testing.SpdyTestClient;
-import dev.kaptan.agent.testing.TestApi;
-import dev.kaptan.agent.testing.TestPki;
-import dev.kaptan.runtime.Container;
-import dev.kaptan.runtime.ContainerSpec;
-import dev.kaptan.runtime.ExecResult;
-import dev.kaptan.runtime.memory.Behaviour;
-import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
-import dev.kaptan.runtime.memory.Script;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,15 +37,15 @@ class SpdyTest {
                     + " channel.k8s.io";
 
     @TempDir static Path directory;
-    private static TestApi api;
+    private static TestApiServer api;
     private static TestPki pki;
     private static AgentUnderTest agent;
 
     /** Commands repeat their input, complain, and end with the code that is their name. */
-    private static final class Parrot implements Script {
+    private static final class EchoScript implements ContainerScript {
         @Override
-        public Behaviour behaviour(ContainerSpec spec) {
-            return Behaviour.runsForever();
+        public SimulatedBehavior behaviour(ContainerSpec spec) {
+            return SimulatedBehavior.runsForever();
         }
 
         @Override
@@ -57,13 +57,13 @@ class SpdyTest {
 
     @BeforeAll
     static void start() throws Exception {
-        api = new TestApi();
+        api = new TestApiServer();
         pki = new TestPki(directory);
-        var runtime = new InMemoryContainerRuntime(Clock.systemUTC(), new Parrot());
+        var runtime = new InMemoryContainerRuntime(Clock.systemUTC(), new EchoScript());
         runtime.withImage("busybox:1.36");
         agent = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime);
         AgentUnderTest.giveAddresses(api);
-        api.create(Pods.bound("box", "busybox:1.36"));
+        api.create(TestPods.bound("box", "busybox:1.36"));
         Eventually.isTrue(SOON, SpdyTest::runs);
     }
 

@@ -23,12 +23,12 @@ public record Container(
         Instant createdAt) {
 
     public Container {
-        Checks.notBlank("id", id);
-        Checks.notBlank("sandboxId", sandboxId);
+        ArgumentChecks.notBlank("id", id);
+        ArgumentChecks.notBlank("sandboxId", sandboxId);
         requireNonNull(pod, "pod");
-        Checks.notBlank("name", name);
-        Checks.notNegative("attempt", attempt);
-        Checks.notBlank("imageId", imageId);
+        ArgumentChecks.notBlank("name", name);
+        ArgumentChecks.notNegative("attempt", attempt);
+        ArgumentChecks.notBlank("imageId", imageId);
         requireNonNull(state, "state");
         labels = Map.copyOf(labels);
         requireNonNull(createdAt, "createdAt");

@@ -10,22 +10,17 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Runs pod sandboxes and containers; shaped after the <a
- * href="https://kubernetes.io/docs/concepts/architecture/cri/">CRI</a> so that it reads familiar.
- * Calls block; failures are {@link RuntimeFailure}. Everything the node agent must know after a
- * restart is kept in labels of the runtime's own objects.
- *
- * <p>Every implementation runs {@code ContainerRuntimeContract}.
+ * Runs pod sandboxes and containers; shaped after the <a href="https://kubernetes.io/docs/concepts/architecture/cri/">CRI</a> so that it reads familiar. Calls block; failures are {@link ContainerRuntimeException}. Everything the node agent must know after a restart is kept in labels of the runtime's own objects. <p>Every implementation runs {@code ContainerRuntimeContract}.
  */
 public interface ContainerRuntime extends AutoCloseable {
 
-    /** Version and abilities; throws {@link RuntimeFailure} while the engine does not answer. */
+    /**
+     * Version and abilities; throws {@link ContainerRuntimeException} while the engine does not answer.
+     */
     RuntimeInfo info();
 
     /**
-     * The range that sandboxes get their addresses from; known only after the cluster has given the
-     * node one. Until then sandboxes without the host's network fail with {@code
-     * RuntimeFailure.Kind.NETWORK}.
+     * The range that sandboxes get their addresses from; known only after the cluster has given the node one. Until then sandboxes without the host's network fail with {@code ContainerRuntimeException.Kind.NETWORK}.
      */
     void updatePodCidr(String podCidr);
 
@@ -59,7 +54,7 @@ public interface ContainerRuntime extends AutoCloseable {
      * Changes what a running container may use, while it goes on (KEP-1287). The adjustment of its
      * out-of-memory score stays. Idempotent.
      */
-    void updateResources(String containerId, Resources resources);
+    void updateResources(String containerId, ContainerResources resources);
 
     /** Removes a container that has ended, with its log. Idempotent. */
     void removeContainer(String containerId);
@@ -73,8 +68,7 @@ public interface ContainerRuntime extends AutoCloseable {
     @Nullable Image image(String reference);
 
     /**
-     * Pulls an image; {@code RuntimeFailure.Kind.IMAGE_PULL} with the registry's words if that
-     * fails, {@code INVALID_IMAGE_NAME} if that is no reference.
+     * Pulls an image; {@code ContainerRuntimeException.Kind.IMAGE_PULL} with the registry's words if that fails, {@code INVALID_IMAGE_NAME} if that is no reference.
      */
     Image pullImage(String reference, @Nullable RegistryCredentials credentials);
 
@@ -97,10 +91,7 @@ public interface ContainerRuntime extends AutoCloseable {
     @Nullable Path imageDirectory();
 
     /**
-     * Runs a command to its end and returns what it wrote (at most 1 MiB of each stream). A program
-     * that does not exist exits with 126 or 127 and the engine's words; {@code
-     * RuntimeFailure.Kind.EXEC} if the container does not run; {@code EXEC_TIMEOUT} after the
-     * timeout, when the command has been killed where that is possible.
+     * Runs a command to its end and returns what it wrote (at most 1 MiB of each stream). A program that does not exist exits with 126 or 127 and the engine's words; {@code ContainerRuntimeException.Kind.EXEC} if the container does not run; {@code EXEC_TIMEOUT} after the timeout, when the command has been killed where that is possible.
      */
     ExecResult exec(String containerId, List<String> command, Duration timeout);
 
@@ -126,7 +117,7 @@ public interface ContainerRuntime extends AutoCloseable {
      * What the kernel counts of a container; null if it does not run, or where this process does
      * not see the kernel's files.
      */
-    @Nullable ContainerDetails details(String containerId);
+    @Nullable ExtendedContainerStats details(String containerId);
 
     /**
      * Bytes that a container has written beside its volumes, with its log where that can be read;

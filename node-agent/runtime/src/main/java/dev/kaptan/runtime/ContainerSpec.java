@@ -35,7 +35,7 @@ public record ContainerSpec(
         List<EnvironmentVariable> env,
         @Nullable String workingDir,
         List<Mount> mounts,
-        Resources resources,
+        ContainerResources resources,
         SecurityContext security,
         boolean stdin,
         boolean stdinOnce,
@@ -47,10 +47,10 @@ public record ContainerSpec(
 
     public ContainerSpec {
         requireNonNull(pod, "pod");
-        Checks.notBlank("name", name);
-        Checks.notNegative("attempt", attempt);
-        Checks.notBlank("imageId", imageId);
-        Checks.notBlank("imageReference", imageReference);
+        ArgumentChecks.notBlank("name", name);
+        ArgumentChecks.notNegative("attempt", attempt);
+        ArgumentChecks.notBlank("imageId", imageId);
+        ArgumentChecks.notBlank("imageReference", imageReference);
         command = command == null ? null : List.copyOf(command);
         args = args == null ? null : List.copyOf(args);
         env = List.copyOf(env);
@@ -73,7 +73,7 @@ public record ContainerSpec(
             List<EnvironmentVariable> env,
             @Nullable String workingDir,
             List<Mount> mounts,
-            Resources resources,
+            ContainerResources resources,
             SecurityContext security,
             boolean stdin,
             boolean stdinOnce,
@@ -102,7 +102,7 @@ public record ContainerSpec(
                 List.of());
     }
 
-    public ContainerSpec with(Resources other) {
+    public ContainerSpec with(ContainerResources other) {
         return with(env, mounts, other, processesOf, devices);
     }
 
@@ -126,7 +126,7 @@ public record ContainerSpec(
     private ContainerSpec with(
             List<EnvironmentVariable> variables,
             List<Mount> files,
-            Resources limits,
+            ContainerResources limits,
             @Nullable String containerId,
             List<Device> all) {
         return new ContainerSpec(

@@ -22,7 +22,7 @@ public sealed interface ContainerState {
      * @param startedAt equals {@code finishedAt} if it could not be started
      * @param message the engine's words, empty when it has none
      */
-    record Exited(Instant startedAt, Instant finishedAt, int exitCode, Cause cause, String message)
+    record Exited(Instant startedAt, Instant finishedAt, int exitCode, ExitCause cause, String message)
             implements ContainerState {
 
         public Exited {
@@ -42,7 +42,7 @@ public sealed interface ContainerState {
     }
 
     /** Why a container is no longer running. */
-    enum Cause {
+    enum ExitCause {
         /** Its first process ended, or was killed. */
         ENDED,
         /** It used more memory than it may. */

@@ -16,8 +16,8 @@ public record ContainerUsage(
 
     public ContainerUsage {
         requireNonNull(at, "at");
-        Checks.notNegative("cpuNanos", cpuNanos);
-        Checks.notNegative("memoryWorkingSetBytes", memoryWorkingSetBytes);
-        Checks.notNegative("memoryRssBytes", memoryRssBytes);
+        ArgumentChecks.notNegative("cpuNanos", cpuNanos);
+        ArgumentChecks.notNegative("memoryWorkingSetBytes", memoryWorkingSetBytes);
+        ArgumentChecks.notNegative("memoryRssBytes", memoryRssBytes);
     }
 }

@@ -8,13 +8,13 @@ public sealed interface Device {
      *
      * @param permissions of the device cgroup: {@code r}, {@code w} and {@code m} (mknod)
      */
-    record Node(String hostPath, String containerPath, String permissions) implements Device {
+    record DeviceNode(String hostPath, String containerPath, String permissions) implements Device {
 
         public static final String EVERYTHING = "rwm";
 
-        public Node {
-            Checks.absolute("hostPath", hostPath);
-            Checks.absolute("containerPath", containerPath);
+        public DeviceNode {
+            ArgumentChecks.absolute("hostPath", hostPath);
+            ArgumentChecks.absolute("containerPath", containerPath);
             if (!permissions.matches("[rwm]{1,3}")) {
                 throw new IllegalArgumentException(
                         "permissions of a device are some of rwm, not '" + permissions + "'");
@@ -23,14 +23,12 @@ public sealed interface Device {
     }
 
     /**
-     * What a <a href="https://github.com/cncf-tags/container-device-interface">CDI</a>
-     * specification on the host says under a name. Only for engines with {@link Ability#CDI}.
-     *
+     * What a <a href="https://github.com/cncf-tags/container-device-interface">CDI</a> specification on the host says under a name. Only for engines with {@link RuntimeFeature#CDI}.
      * @param name for example {@code vendor.com/gpu=0}
      */
-    record Cdi(String name) implements Device {
-        public Cdi {
-            Checks.notBlank("name", name);
+    record CdiDevice(String name) implements Device {
+        public CdiDevice {
+            ArgumentChecks.notBlank("name", name);
         }
     }
 }

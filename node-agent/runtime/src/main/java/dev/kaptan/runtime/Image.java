@@ -22,9 +22,9 @@ public record Image(
         @Nullable String stopSignal) {
 
     public Image {
-        Checks.notBlank("id", id);
+        ArgumentChecks.notBlank("id", id);
         tags = List.copyOf(tags);
         digests = List.copyOf(digests);
-        Checks.notNegative("sizeBytes", sizeBytes);
+        ArgumentChecks.notNegative("sizeBytes", sizeBytes);
     }
 }

@@ -22,10 +22,10 @@ public record LogOptions(
 
     public LogOptions {
         if (tailLines != null) {
-            Checks.notNegative("tailLines", tailLines);
+            ArgumentChecks.notNegative("tailLines", tailLines);
         }
         if (limitBytes != null) {
-            Checks.positive("limitBytes", limitBytes);
+            ArgumentChecks.positive("limitBytes", limitBytes);
         }
     }
 

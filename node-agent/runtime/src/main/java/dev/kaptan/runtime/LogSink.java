@@ -7,11 +7,11 @@ import java.io.IOException;
 public interface LogSink {
 
     /** Which of the container's streams a piece was written to; a tty writes to stdout only. */
-    enum Stream {
+    enum LogStream {
         STDOUT,
         STDERR
     }
 
     /** Takes a piece, not necessarily a whole line; throws when the reader is gone. */
-    void write(byte[] bytes, Stream stream) throws IOException;
+    void write(byte[] bytes, LogStream stream) throws IOException;
 }

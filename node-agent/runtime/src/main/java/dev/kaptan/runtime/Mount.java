@@ -26,8 +26,8 @@ public record Mount(
     }
 
     public Mount {
-        Checks.absolute("hostPath", hostPath);
-        Checks.absolute("containerPath", containerPath);
+        ArgumentChecks.absolute("hostPath", hostPath);
+        ArgumentChecks.absolute("containerPath", containerPath);
         requireNonNull(propagation, "propagation");
         if (recursiveReadOnly && (!readOnly || propagation != Propagation.NONE)) {
             throw new IllegalArgumentException(

@@ -4,9 +4,9 @@ package dev.kaptan.runtime;
 public record PodIdentity(String namespace, String name, String uid) {
 
     public PodIdentity {
-        Checks.notBlank("namespace", namespace);
-        Checks.notBlank("name", name);
-        Checks.notBlank("uid", uid);
+        ArgumentChecks.notBlank("namespace", namespace);
+        ArgumentChecks.notBlank("name", name);
+        ArgumentChecks.notBlank("uid", uid);
     }
 
     @Override

@@ -18,7 +18,7 @@ public record PortMapping(
     }
 
     public PortMapping {
-        Checks.between("hostPort", hostPort, 1, 65535);
-        Checks.between("containerPort", containerPort, 1, 65535);
+        ArgumentChecks.between("hostPort", hostPort, 1, 65535);
+        ArgumentChecks.between("containerPort", containerPort, 1, 65535);
     }
 }

@@ -25,7 +25,7 @@ public record RuntimeInfo(
         String architecture,
         int cpus,
         long memoryBytes,
-        Set<Ability> abilities,
+        Set<RuntimeFeature> abilities,
         List<RuntimeHandler> handlers) {
 
     public RuntimeInfo {
@@ -36,8 +36,8 @@ public record RuntimeInfo(
         requireNonNull(kernelVersion, "kernelVersion");
         requireNonNull(operatingSystem, "operatingSystem");
         requireNonNull(architecture, "architecture");
-        Checks.positive("cpus", cpus);
-        Checks.positive("memoryBytes", memoryBytes);
+        ArgumentChecks.positive("cpus", cpus);
+        ArgumentChecks.positive("memoryBytes", memoryBytes);
         abilities = Set.copyOf(abilities);
         handlers = List.copyOf(handlers);
     }

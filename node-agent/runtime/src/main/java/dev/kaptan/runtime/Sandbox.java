@@ -22,9 +22,9 @@ public record Sandbox(
         Instant createdAt) {
 
     public Sandbox {
-        Checks.notBlank("id", id);
+        ArgumentChecks.notBlank("id", id);
         requireNonNull(pod, "pod");
-        Checks.notNegative("attempt", attempt);
+        ArgumentChecks.notNegative("attempt", attempt);
         labels = Map.copyOf(labels);
         requireNonNull(createdAt, "createdAt");
     }

@@ -36,7 +36,7 @@ public record SandboxSpec(
 
     public SandboxSpec {
         requireNonNull(pod, "pod");
-        Checks.notNegative("attempt", attempt);
+        ArgumentChecks.notNegative("attempt", attempt);
         hostPorts = List.copyOf(hostPorts);
         sysctls = Map.copyOf(sysctls);
         labels = Map.copyOf(labels);

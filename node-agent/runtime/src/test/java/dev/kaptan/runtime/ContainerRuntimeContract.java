@@ -1,12 +1,12 @@
 package dev.kaptan.runtime;
 
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.ContainerState.ExitCause;
+import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.runtime.address.Ipv4;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.runtime.ContainerState.Cause;
-import dev.kaptan.runtime.RuntimeFailure.Kind;
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.address.Ipv4;
 
 import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.AfterEach;
@@ -31,9 +31,11 @@ public abstract class ContainerRuntimeContract {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     protected ContainerRuntime runtime;
-    private final PodIdentity pod = Specs.pod("web");
+    private final PodIdentity pod = TestSpecs.pod("web");
 
-    /** A runtime without sandboxes that has the image of {@link Specs#BUSYBOX} but no range yet. */
+    /**
+     * A runtime without sandboxes that has the image of {@link TestSpecs#BUSYBOX} but no range yet.
+     */
     protected abstract ContainerRuntime open() throws Exception;
 
     /** Removes what is left of it. */
@@ -90,7 +92,7 @@ public abstract class ContainerRuntimeContract {
     void givesNoAddressToTwoSandboxes() {
         runtime.updatePodCidr(podCidr());
         for (int i = 0; i < 4; i++) {
-            runtime.runSandbox(SandboxSpec.plain(Specs.pod("web-" + i), 0));
+            runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("web-" + i), 0));
         }
         assertThat(runtime.sandboxes()).extracting(Sandbox::ip).doesNotHaveDuplicates().hasSize(4);
     }
@@ -140,12 +142,12 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void takesAContainerThroughItsLife() throws InterruptedException {
-        String id = create(Programs.EXITS_WITH_3);
+        String id = create(TestCommands.EXITS_WITH_3);
         assertThat(state(id)).isEqualTo(new ContainerState.Created());
         runtime.startContainer(id);
         var exited = awaitExit(id);
         assertThat(exited.exitCode()).isEqualTo(3);
-        assertThat(exited.cause()).isEqualTo(Cause.ENDED);
+        assertThat(exited.cause()).isEqualTo(ExitCause.ENDED);
         assertThat(exited.signal()).isNull();
         assertThat(exited.finishedAt()).isAfterOrEqualTo(exited.startedAt());
         runtime.removeContainer(id);
@@ -156,7 +158,7 @@ public abstract class ContainerRuntimeContract {
     @Test
     void tellsWhatAContainerWasMadeOf() {
         String sandbox = sandbox();
-        var spec = Specs.container(pod, "side", 4, busybox(), Programs.FOREVER);
+        var spec = TestSpecs.container(pod, "side", 4, busybox(), TestCommands.FOREVER);
         String id = runtime.createContainer(sandbox, spec);
         assertThat(runtime.containers())
                 .singleElement()
@@ -167,14 +169,14 @@ public abstract class ContainerRuntimeContract {
                     assertThat(container.name()).isEqualTo("side");
                     assertThat(container.attempt()).isEqualTo(4);
                     assertThat(container.imageId()).isEqualTo(busybox().id());
-                    assertThat(container.imageReference()).isEqualTo(Specs.BUSYBOX);
+                    assertThat(container.imageReference()).isEqualTo(TestSpecs.BUSYBOX);
                     assertThat(container.labels()).containsExactly(Map.entry("restarts", "4"));
                 });
     }
 
     @Test
     void stopsAContainerThatHeedsTheSignalWithoutKillingIt() throws InterruptedException {
-        String id = running(Programs.GREETS_THEN_WAITS);
+        String id = running(TestCommands.GREETS_THEN_WAITS);
         awaitLog(id, "hello");
         runtime.stopContainer(id, Duration.ofSeconds(20));
         assertThat(awaitExit(id).exitCode()).isZero();
@@ -183,7 +185,7 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void killsAContainerThatDoesNotHeedTheSignal() throws InterruptedException {
-        String id = running(Programs.STUBBORN);
+        String id = running(TestCommands.STUBBORN);
         runtime.stopContainer(id, Duration.ofSeconds(1));
         var exited = awaitExit(id);
         assertThat(exited.exitCode()).isEqualTo(137);
@@ -192,16 +194,16 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void saysWhyAContainerCannotBeStarted() throws InterruptedException {
-        String id = create(Programs.MISSING);
+        String id = create(TestCommands.MISSING);
         assertThatThrownBy(() -> runtime.startContainer(id))
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure -> {
                             assertThat(failure.kind()).isEqualTo(Kind.START);
                             assertThat(failure).hasMessageContaining("/no/such/program");
                         });
         var exited = awaitExit(id);
-        assertThat(exited.cause()).isEqualTo(Cause.START_FAILED);
+        assertThat(exited.cause()).isEqualTo(ExitCause.START_FAILED);
         assertThat(exited.message()).contains("/no/such/program");
         assertThat(exited.exitCode()).isNotZero();
     }
@@ -214,12 +216,12 @@ public abstract class ContainerRuntimeContract {
                 Kind.IMAGE_NOT_FOUND,
                 () ->
                         runtime.createContainer(
-                                sandbox, Specs.container(pod, missing, Programs.FOREVER)));
+                                sandbox, TestSpecs.container(pod, missing, TestCommands.FOREVER)));
     }
 
     @Test
     void knowsNothingOfUnknownIds() {
-        var spec = Specs.container(pod, busybox(), Programs.FOREVER);
+        var spec = TestSpecs.container(pod, busybox(), TestCommands.FOREVER);
         assertThat(runtime.container(UNKNOWN)).isNull();
         assertThat(runtime.usage(UNKNOWN)).isNull();
         assertThat(runtime.details(UNKNOWN)).isNull();
@@ -228,14 +230,14 @@ public abstract class ContainerRuntimeContract {
         assertFails(Kind.NOT_FOUND, () -> runtime.exec(UNKNOWN, List.of("true"), PATIENCE));
         assertFails(
                 Kind.NOT_FOUND,
-                () -> runtime.readLogs(UNKNOWN, LogOptions.all(), new CollectedLog()));
+                () -> runtime.readLogs(UNKNOWN, LogOptions.all(), new CollectingLogSink()));
         runtime.stopContainer(UNKNOWN, Duration.ZERO);
         runtime.removeContainer(UNKNOWN);
     }
 
     @Test
     void findsImagesByReferenceAndId() {
-        assertThat(busybox().tags()).contains(Specs.BUSYBOX);
+        assertThat(busybox().tags()).contains(TestSpecs.BUSYBOX);
         assertThat(runtime.image(busybox().id())).isNotNull();
         assertThat(runtime.images()).extracting(Image::id).contains(busybox().id());
         assertThat(runtime.image("kaptan.dev/never-made:1")).isNull();
@@ -248,7 +250,7 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void tellsWhatACommandWroteAndHowItEnded() {
-        String id = running(Programs.FOREVER);
+        String id = running(TestCommands.FOREVER);
         ExecResult result =
                 runtime.exec(id, List.of("sh", "-c", "echo out; echo err >&2; exit 7"), PATIENCE);
         assertThat(result.exitCode()).isEqualTo(7);
@@ -258,14 +260,14 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void runsNoCommandInAContainerThatHasEnded() throws InterruptedException {
-        String id = running(Programs.EXITS_WITH_3);
+        String id = running(TestCommands.EXITS_WITH_3);
         awaitExit(id);
         assertFails(Kind.EXEC, () -> runtime.exec(id, List.of("true"), PATIENCE));
     }
 
     @Test
     void passesTheEndOfStdinToACommandAndItsOutputBack() throws Exception {
-        String id = running(Programs.FOREVER);
+        String id = running(TestCommands.FOREVER);
         var options = new StreamOptions(true, true, true, false);
         try (StreamSession session = runtime.openExec(id, List.of("cat"), options)) {
             session.stdin().write("there and back".getBytes(StandardCharsets.UTF_8));
@@ -281,7 +283,7 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void endsTheStreamsOfACommandWithItThoughItsInputIsOpen() throws Exception {
-        String id = running(Programs.FOREVER);
+        String id = running(TestCommands.FOREVER);
         var options = new StreamOptions(true, false, false, false);
         var command = List.of("sh", "-c", "read line; echo out; echo err >&2; exit 7");
         try (StreamSession session = runtime.openExec(id, command, options)) {
@@ -295,7 +297,7 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void readsTheLogOfAContainerThatHasEnded() throws InterruptedException {
-        String id = running(Programs.COUNTS_TO_THREE);
+        String id = running(TestCommands.COUNTS_TO_THREE);
         awaitExit(id);
         assertThat(log(id, LogOptions.all())).isEqualTo("one\ntwo\nthree\n");
         assertThat(log(id, new LogOptions(false, false, null, 2L, null))).isEqualTo("two\nthree\n");
@@ -306,7 +308,7 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void putsTimesBeforeTheLinesOfALog() throws InterruptedException {
-        String id = running(Programs.COUNTS_TO_THREE);
+        String id = running(TestCommands.COUNTS_TO_THREE);
         awaitExit(id);
         List<String> lines =
                 log(id, new LogOptions(false, true, null, null, null)).lines().toList();
@@ -318,12 +320,12 @@ public abstract class ContainerRuntimeContract {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void keepsALongLineWholeHoweverItIsRead(boolean tty) throws InterruptedException {
-        String id = runningOnTerminal(Programs.WRITES_A_LONG_LINE, tty);
+        String id = runningOnTerminal(TestCommands.WRITES_A_LONG_LINE, tty);
         awaitExit(id);
         awaitLog(id, "last");
         for (boolean follow : new boolean[] {false, true}) {
             for (boolean stamped : new boolean[] {false, true}) {
-                var lines = List.of("first", Programs.LONG_LINE, "last");
+                var lines = List.of("first", TestCommands.LONG_LINE, "last");
                 for (Long tail : new Long[] {null, 5L, 3L, 2L, 1L, 0L}) {
                     int left = tail == null ? 3 : (int) Math.min(3, tail);
                     var options = new LogOptions(follow, stamped, null, tail, null);
@@ -345,15 +347,15 @@ public abstract class ContainerRuntimeContract {
     }
 
     private String runningOnTerminal(List<String> command, boolean tty) {
-        var spec = Specs.container(pod, busybox(), command);
-        String id = runtime.createContainer(sandbox(), tty ? Specs.interactive(spec, true) : spec);
+        var spec = TestSpecs.container(pod, busybox(), command);
+        String id = runtime.createContainer(sandbox(), tty ? TestSpecs.interactive(spec, true) : spec);
         runtime.startContainer(id);
         return id;
     }
 
     @Test
     void leavesOutWhatIsOlderThanAsked() throws InterruptedException {
-        String id = running(Programs.COUNTS_TO_THREE);
+        String id = running(TestCommands.COUNTS_TO_THREE);
         Instant end = awaitExit(id).finishedAt();
         awaitLog(id, "three");
         // An engine notes when it reads a line, which may be after the end of who wrote it.
@@ -365,9 +367,9 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void followsALogUntilTheContainerEnds() throws Exception {
-        String id = running(Programs.GREETS_THEN_WAITS);
-        var log = new CollectedLog();
-        var follower = new Follower(runtime, id, log);
+        String id = running(TestCommands.GREETS_THEN_WAITS);
+        var log = new CollectingLogSink();
+        var follower = new LogFollower(runtime, id, log);
         Eventually.within(PATIENCE, "first line", () -> log.stdout().equals("hello\n"));
         assertThat(follower.isDone()).isFalse();
         runtime.stopContainer(id, Duration.ofSeconds(10));
@@ -376,7 +378,7 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void stopsReadingALogWithoutAReader() throws InterruptedException {
-        String id = running(Programs.GREETS_THEN_WAITS);
+        String id = running(TestCommands.GREETS_THEN_WAITS);
         awaitLog(id, "hello");
         runtime.readLogs(
                 id,
@@ -389,7 +391,7 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void tellsUsageOfWhatRunsOnly() throws InterruptedException {
-        String id = running(Programs.FOREVER);
+        String id = running(TestCommands.FOREVER);
         Eventually.within(PATIENCE, "usage", () -> runtime.usage(id) != null);
         assertThat(runtime.usage(id).memoryWorkingSetBytes()).isPositive();
         runtime.stopContainer(id, Duration.ZERO);
@@ -402,7 +404,7 @@ public abstract class ContainerRuntimeContract {
         Set<String> hints = ConcurrentHashMap.newKeySet();
         Subscription subscription = runtime.onChange(hints::add);
         Eventually.within(PATIENCE, "hint to look at everything", () -> hints.contains(""));
-        String id = running(Programs.EXITS_WITH_3);
+        String id = running(TestCommands.EXITS_WITH_3);
         Eventually.within(PATIENCE, "hint at the container", () -> hints.contains(id));
         awaitExit(id); // no engine has to remove what still runs
         subscription.close();
@@ -418,13 +420,13 @@ public abstract class ContainerRuntimeContract {
     }
 
     private Image busybox() {
-        Image image = runtime.image(Specs.BUSYBOX);
-        assertThat(image).as(Specs.BUSYBOX).isNotNull();
+        Image image = runtime.image(TestSpecs.BUSYBOX);
+        assertThat(image).as(TestSpecs.BUSYBOX).isNotNull();
         return image;
     }
 
     private String create(List<String> command) {
-        return runtime.createContainer(sandbox(), Specs.container(pod, busybox(), command));
+        return runtime.createContainer(sandbox(), TestSpecs.container(pod, busybox(), command));
     }
 
     private String running(List<String> command) {
@@ -457,7 +459,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     private String log(String id, LogOptions options) throws InterruptedException {
-        var log = new CollectedLog();
+        var log = new CollectingLogSink();
         runtime.readLogs(id, options, log);
         return log.stdout();
     }
@@ -465,7 +467,7 @@ public abstract class ContainerRuntimeContract {
     protected static void assertFails(Kind kind, ThrowableAssert.ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure ->
                                 assertThat(failure.kind())
                                         .as(failure.getMessage())

@@ -1,16 +1,16 @@
 package dev.kaptan.runtime;
 
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.ContainerState.ExitCause;
+import dev.kaptan.runtime.ContainerState.Exited;
+import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.runtime.host.HostMounts;
+import dev.kaptan.runtime.tar.TarReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.runtime.ContainerState.Cause;
-import dev.kaptan.runtime.ContainerState.Exited;
-import dev.kaptan.runtime.RuntimeFailure.Kind;
-import dev.kaptan.runtime.adapter.Execution;
-import dev.kaptan.runtime.host.Mounts;
-import dev.kaptan.runtime.tar.TarReader;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +33,7 @@ public abstract class IsolationContract {
     private NodeUnderTest node;
     private ContainerRuntime runtime;
     private Image image;
-    private final PodIdentity pod = Specs.pod("limits");
+    private final PodIdentity pod = TestSpecs.pod("limits");
 
     protected abstract NodeUnderTest node();
 
@@ -42,7 +42,7 @@ public abstract class IsolationContract {
         node = node();
         runtime = node.open();
         runtime.updatePodCidr(node.podCidr());
-        image = runtime.image(Specs.BUSYBOX);
+        image = runtime.image(TestSpecs.BUSYBOX);
     }
 
     @AfterEach
@@ -55,8 +55,8 @@ public abstract class IsolationContract {
 
     @Test
     void limitsMemoryAndCpu() {
-        var resources = new Resources(512, 25_000, 100_000, 32 << 20, 300);
-        String id = running(Specs.with(forever(), resources));
+        var resources = new ContainerResources(512, 25_000, 100_000, 32 << 20, 300);
+        String id = running(TestSpecs.with(forever(), resources));
         assertThat(cgroup(id, "memory/memory.limit_in_bytes", "memory.max"))
                 .isEqualTo(String.valueOf(32 << 20));
         assertThat(cgroup(id, "cpu/cpu.cfs_quota_us", "cpu.max")).startsWith("25000");
@@ -65,13 +65,13 @@ public abstract class IsolationContract {
 
     @Test
     void countsHowTheLimitOfCpuHoldsAContainerBack() throws InterruptedException {
-        var busy = Specs.container(pod, image, List.of("sh", "-c", "while :; do :; done"));
-        String id = running(Specs.with(busy, new Resources(100, 5_000, 100_000, 0, 300)));
+        var busy = TestSpecs.container(pod, image, List.of("sh", "-c", "while :; do :; done"));
+        String id = running(TestSpecs.with(busy, new ContainerResources(100, 5_000, 100_000, 0, 300)));
         Eventually.within(
                 PATIENCE,
                 "throttled periods, and the interface of the Pod",
                 () ->
-                        runtime.details(id) instanceof ContainerDetails details
+                        runtime.details(id) instanceof ExtendedContainerStats details
                                 && details.throttling() != null
                                 && details.throttling().throttledPeriods() > 0
                                 && !details.interfaces().isEmpty());
@@ -81,20 +81,20 @@ public abstract class IsolationContract {
 
     @Test
     void changesLimitsWhileTheContainerRuns() {
-        String id = running(Specs.with(forever(), new Resources(100, 0, 0, 32 << 20, 300)));
+        String id = running(TestSpecs.with(forever(), new ContainerResources(100, 0, 0, 32 << 20, 300)));
         var started = runtime.container(id);
-        runtime.updateResources(id, new Resources(512, 50_000, 100_000, 64 << 20, 300));
+        runtime.updateResources(id, new ContainerResources(512, 50_000, 100_000, 64 << 20, 300));
         assertThat(cgroup(id, "memory/memory.limit_in_bytes", "memory.max"))
                 .isEqualTo(String.valueOf(64 << 20));
         assertThat(cgroup(id, "cpu/cpu.cfs_quota_us", "cpu.max")).startsWith("50000");
-        runtime.updateResources(id, new Resources(512, 20_000, 100_000, 24 << 20, 300));
+        runtime.updateResources(id, new ContainerResources(512, 20_000, 100_000, 24 << 20, 300));
         assertThat(cgroup(id, "memory/memory.limit_in_bytes", "memory.max"))
                 .isEqualTo(String.valueOf(24 << 20));
         assertThat(cgroup(id, "cpu/cpu.cfs_quota_us", "cpu.max")).startsWith("20000");
         assertThat(runtime.container(id)).isEqualTo(started);
-        assertThatThrownBy(() -> runtime.updateResources("f".repeat(64), Resources.bestEffort()))
+        assertThatThrownBy(() -> runtime.updateResources("f".repeat(64), ContainerResources.bestEffort()))
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.NOT_FOUND));
     }
 
@@ -126,20 +126,20 @@ public abstract class IsolationContract {
     /** An engine may announce an end before the kernel's word about memory: a later end tells. */
     @Test
     void saysThatAContainerRanOutOfMemory() throws InterruptedException {
-        var limit = new Resources(100, 0, 0, 16 << 20, 900);
-        Cause cause = Cause.ENDED;
-        for (int i = 0; cause != Cause.OUT_OF_MEMORY && i < 20; i++) {
-            var greedy = Specs.container(pod, "main", i, image, List.of("tail", "/dev/zero"));
-            Exited exited = awaitExit(running(Specs.with(greedy, limit)));
+        var limit = new ContainerResources(100, 0, 0, 16 << 20, 900);
+        ExitCause cause = ExitCause.ENDED;
+        for (int i = 0; cause != ExitCause.OUT_OF_MEMORY && i < 20; i++) {
+            var greedy = TestSpecs.container(pod, "main", i, image, List.of("tail", "/dev/zero"));
+            Exited exited = awaitExit(running(TestSpecs.with(greedy, limit)));
             assertThat(exited.exitCode()).isEqualTo(137);
             cause = exited.cause();
         }
-        assertThat(cause).isEqualTo(Cause.OUT_OF_MEMORY);
+        assertThat(cause).isEqualTo(ExitCause.OUT_OF_MEMORY);
     }
 
     @Test
     void goesOnWhereNoProcessMayBeProtectedFromTheOutOfMemoryKiller() {
-        String id = running(Specs.with(forever(), new Resources(100, 0, 0, 0, -997)));
+        String id = running(TestSpecs.with(forever(), new ContainerResources(100, 0, 0, 0, -997)));
         assertThat(sh(id, "cat /proc/1/oom_score_adj")).isIn("-997\n", "0\n");
     }
 
@@ -154,10 +154,10 @@ public abstract class IsolationContract {
                         Map.of());
         String sandbox = runtime.runSandbox(spec);
         try {
-            String id = start(sandbox, Specs.with(forever(), security));
+            String id = start(sandbox, TestSpecs.with(forever(), security));
             assertThat(sh(id, "ls /dev | wc -l").strip())
                     .satisfies(n -> assertThat(Integer.parseInt(n)).isGreaterThan(20));
-        } catch (RuntimeFailure e) {
+        } catch (ContainerRuntimeException e) {
             assertThat(e.kind()).isIn(Kind.CREATE, Kind.START);
             assertThat(e)
                     .hasMessageStartingWith("this host does not allow privileged containers: ");
@@ -177,7 +177,7 @@ public abstract class IsolationContract {
                         List.of("ALL"),
                         true,
                         null);
-        String id = running(Specs.with(forever(), security));
+        String id = running(TestSpecs.with(forever(), security));
         assertThat(sh(id, "id -u; id -g; id -G")).isEqualTo("1234\n2345\n2345 77\n");
         assertThat(sh(id, "touch /x 2>&1")).contains("Read-only file system");
         assertThat(sh(id, "grep -E 'NoNewPrivs|CapBnd' /proc/self/status"))
@@ -195,7 +195,7 @@ public abstract class IsolationContract {
         var security =
                 new SecurityContext(
                         null, null, List.of(), false, false, List.of(), List.of(), false, profile);
-        String id = running(Specs.with(forever(), security));
+        String id = running(TestSpecs.with(forever(), security));
         assertThat(sh(id, "mkdir /tmp/x 2>&1")).contains("Operation not permitted");
         assertThat(sh(id, "touch /tmp/y && echo made")).isEqualTo("made\n");
     }
@@ -216,16 +216,16 @@ public abstract class IsolationContract {
                         null,
                         "unconfined",
                         null);
-        String id = running(Specs.with(forever(), security));
+        String id = running(TestSpecs.with(forever(), security));
         assertThat(sh(id, "cat /proc/self/attr/current || echo unconfined")).contains("unconfined");
     }
 
     @Test
     void addsCapabilitiesAndRefusesUnknownOnes() {
-        String id = running(Specs.with(forever(), adding("NET_ADMIN")));
+        String id = running(TestSpecs.with(forever(), adding("NET_ADMIN")));
         assertThat(capabilities(id) >> 12 & 1).as("CAP_NET_ADMIN").isEqualTo(1);
-        assertThatThrownBy(() -> running(Specs.with(named("other"), adding("WALK_ON_WATER"))))
-                .isInstanceOf(RuntimeFailure.class)
+        assertThatThrownBy(() -> running(TestSpecs.with(named("other"), adding("WALK_ON_WATER"))))
+                .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessage("unknown capability \"WALK_ON_WATER\"");
     }
 
@@ -254,14 +254,14 @@ public abstract class IsolationContract {
                 List.of(
                         Mount.readOnly(hosts.toString(), "/etc/hosts"),
                         Mount.readWrite(directory.toString(), "/data"));
-        String id = running(Specs.with(forever(), mounts));
+        String id = running(TestSpecs.with(forever(), mounts));
         assertThat(sh(id, "cat /etc/hosts")).isEqualTo("10.0.0.1 friend\n");
         assertThat(sh(id, "echo x > /etc/hosts 2>&1 || echo refused")).contains("refused");
         sh(id, "echo written > /data/file");
         assertThat(directory.resolve("file")).content(UTF_8).isEqualTo("written\n");
         var missing = List.of(Mount.readOnly(directory + "/missing", "/missing"));
-        assertThatThrownBy(() -> running(Specs.with(named("other"), missing)))
-                .isInstanceOf(RuntimeFailure.class)
+        assertThatThrownBy(() -> running(TestSpecs.with(named("other"), missing)))
+                .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("/missing");
     }
 
@@ -275,20 +275,20 @@ public abstract class IsolationContract {
                 runtime.info().handlers().stream()
                         .anyMatch(each -> each.name().isEmpty() && each.recursiveReadOnlyMounts());
         if (!able) {
-            assertThatThrownBy(() -> running(Specs.with(forever(), List.of(all))))
-                    .isInstanceOf(RuntimeFailure.class)
+            assertThatThrownBy(() -> running(TestSpecs.with(forever(), List.of(all))))
+                    .isInstanceOf(ContainerRuntimeException.class)
                     .hasMessage("the runtime does not support recursive read-only mounts");
             return;
         }
         var below = Files.createDirectory(directory.resolve("below"));
-        assertThat(Mounts.mount("-t", "tmpfs", "tmpfs", below.toString())).isNull();
+        assertThat(HostMounts.mount("-t", "tmpfs", "tmpfs", below.toString())).isNull();
         try {
-            String id = running(Specs.with(forever(), List.of(flat, all)));
+            String id = running(TestSpecs.with(forever(), List.of(flat, all)));
             assertThat(sh(id, "touch /flat/below/x && echo written")).isEqualTo("written\n");
             assertThat(sh(id, "touch /all/below/y 2>&1")).contains("Read-only file system");
             runtime.stopContainer(id, Duration.ZERO);
         } finally {
-            Mounts.detachBelow(directory);
+            HostMounts.detachBelow(directory);
         }
     }
 
@@ -308,7 +308,7 @@ public abstract class IsolationContract {
         assertThat(work).isEmptyDirectory();
         assertThatThrownBy(() -> runtime.readLayers("sha256:" + "0".repeat(64), work, layer -> {}))
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.IMAGE_NOT_FOUND));
     }
 
@@ -319,14 +319,14 @@ public abstract class IsolationContract {
         try (var disk = LoopDevice.of(file)) {
             var devices =
                     List.<Device>of(
-                            new Device.Node(disk.path(), "/dev/data", "rwm"),
-                            new Device.Node(disk.path(), "/dev/again", "rwm"));
+                            new Device.DeviceNode(disk.path(), "/dev/data", "rwm"),
+                            new Device.DeviceNode(disk.path(), "/dev/again", "rwm"));
             String id = running(forever().adding(List.of(), List.of(), devices));
             assertThat(sh(id, "head -c 7 /dev/data; test -b /dev/again && echo '!'"))
                     .isEqualTo("on disk!\n");
             sh(id, "printf changed | dd of=/dev/data conv=fsync");
             assertThat(sh(id, "head -c 7 /dev/again")).isEqualTo("changed");
-            var readOnly = List.<Device>of(new Device.Node(disk.path(), "/dev/data", "r"));
+            var readOnly = List.<Device>of(new Device.DeviceNode(disk.path(), "/dev/data", "r"));
             String other = running(named("other").adding(List.of(), List.of(), readOnly));
             assertThat(sh(other, "head -c 7 /dev/data; echo x > /dev/data || echo refused"))
                     .startsWith("changed")
@@ -337,12 +337,12 @@ public abstract class IsolationContract {
     /** Containers may make device files in their volumes, which must stay closed to them. */
     @Test
     void givesNoDirectoryAsADevice(@TempDir Path directory) {
-        var made = Execution.of("mknod", directory.resolve("disk").toString(), "b", "7", "0");
+        var made = ProcessResult.of("mknod", directory.resolve("disk").toString(), "b", "7", "0");
         assertThat(made.succeeded()).as(made.lines().toString()).isTrue();
-        var devices = List.<Device>of(new Device.Node(directory.toString(), "/dev/data", "rwm"));
+        var devices = List.<Device>of(new Device.DeviceNode(directory.toString(), "/dev/data", "rwm"));
         assertThatThrownBy(() -> running(forever().adding(List.of(), List.of(), devices)))
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.CREATE));
     }
 
@@ -350,7 +350,7 @@ public abstract class IsolationContract {
     @Test
     void mountsDirectoriesThatHoldTheEnginesOwnFiles() {
         var mounts = List.of(Mount.readOnly("/", "/host"), Mount.readWrite("/var/lib", "/lib-of"));
-        String id = running(Specs.with(forever(), mounts));
+        String id = running(TestSpecs.with(forever(), mounts));
         assertThat(sh(id, "ls -d /host/var/lib")).isEqualTo("/host/var/lib\n");
         assertThat(sh(id, "ls /lib-of")).isEqualTo(sh(id, "ls /host/var/lib"));
     }
@@ -364,7 +364,7 @@ public abstract class IsolationContract {
         assertThat(sh(one, "ip -o -4 addr show eth0"))
                 .isEqualTo(sh(two, "ip -o -4 addr show eth0"));
         assertThat(sh(one, "ps")).doesNotContain("/pause");
-        String shared = start(run(true), Specs.container(pod, "three", 1, image, Programs.FOREVER));
+        String shared = start(run(true), TestSpecs.container(pod, "three", 1, image, TestCommands.FOREVER));
         assertThat(sh(shared, "ps")).contains("/pause");
     }
 
@@ -406,9 +406,9 @@ public abstract class IsolationContract {
         var plain = SandboxSpec.plain(pod, 0);
         String id = start(runtime.runSandbox(plain.withRuntimeHandler("runc")), forever());
         assertThat(sh(id, "echo here")).isEqualTo("here\n");
-        var other = SandboxSpec.plain(Specs.pod("other"), 0).withRuntimeHandler("no-such-runtime");
+        var other = SandboxSpec.plain(TestSpecs.pod("other"), 0).withRuntimeHandler("no-such-runtime");
         assertThatThrownBy(() -> runtime.runSandbox(other))
-                .isInstanceOf(RuntimeFailure.class)
+                .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("no-such-runtime");
         assertThat(runtime.sandboxes()).extracting(Sandbox::pod).containsExactly(pod);
     }
@@ -432,7 +432,7 @@ public abstract class IsolationContract {
         assertThat(runtime.containers()).extracting(Container::id).containsExactly(found);
         runtime.startContainer(found);
         assertThatThrownBy(() -> runtime.createContainer(sandbox, forever()))
-                .isInstanceOf(RuntimeFailure.class)
+                .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("already in use");
     }
 
@@ -441,7 +441,7 @@ public abstract class IsolationContract {
         String id = running(forever());
         assertThatThrownBy(() -> runtime.exec(id, List.of("sleep", "1234"), Duration.ofMillis(300)))
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.EXEC_TIMEOUT))
                 .hasMessage("command [sleep, 1234] timed out after 300ms");
         Eventually.within(PATIENCE, "its end", () -> !sh(id, "ps").contains("sleep 1234"));
@@ -470,7 +470,7 @@ public abstract class IsolationContract {
     }
 
     private ContainerSpec named(String name) {
-        return Specs.container(pod, name, 0, image, Programs.FOREVER);
+        return TestSpecs.container(pod, name, 0, image, TestCommands.FOREVER);
     }
 
     private String sandbox() {

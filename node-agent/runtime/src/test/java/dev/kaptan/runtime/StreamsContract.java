@@ -28,7 +28,7 @@ public abstract class StreamsContract {
 
     private NodeUnderTest node;
     protected ContainerRuntime runtime;
-    private final PodIdentity pod = Specs.pod("streams");
+    private final PodIdentity pod = TestSpecs.pod("streams");
 
     protected abstract NodeUnderTest node();
 
@@ -49,7 +49,7 @@ public abstract class StreamsContract {
 
     @Test
     void keepsStdoutAndStderrOfACommandApart() throws Exception {
-        String id = running(spec(Programs.FOREVER));
+        String id = running(spec(TestCommands.FOREVER));
         var options = new StreamOptions(false, true, true, false);
         var command = List.of("sh", "-c", "echo out; echo err >&2; exit 5");
         try (StreamSession session = runtime.openExec(id, command, options)) {
@@ -61,7 +61,7 @@ public abstract class StreamsContract {
 
     @Test
     void passesMoreThanAnyBufferHoldsThroughACommand() throws Exception {
-        String id = running(spec(Programs.FOREVER));
+        String id = running(spec(TestCommands.FOREVER));
         byte[] much = "0123456789abcdef".repeat(128 * 1024).getBytes(UTF_8);
         var options = new StreamOptions(true, true, false, false);
         try (StreamSession session = runtime.openExec(id, List.of("cat"), options)) {
@@ -82,7 +82,7 @@ public abstract class StreamsContract {
 
     @Test
     void resizesTheTerminalOfACommand() throws Exception {
-        String id = running(spec(Programs.FOREVER));
+        String id = running(spec(TestCommands.FOREVER));
         var options = new StreamOptions(true, true, false, true);
         var command = List.of("sh", "-c", AWAIT_SIZE);
         try (StreamSession session = runtime.openExec(id, command, options)) {
@@ -97,7 +97,7 @@ public abstract class StreamsContract {
     void attachesToTheFirstProcessAndTellsItsExitCode() throws Exception {
         String id =
                 running(
-                        Specs.interactive(
+                        TestSpecs.interactive(
                                 spec(List.of("sh", "-c", "cat; echo done; exit 9")), false));
         var options = new StreamOptions(true, true, true, false);
         try (StreamSession session = runtime.openAttach(id, options)) {
@@ -116,12 +116,12 @@ public abstract class StreamsContract {
                 "the end of a container",
                 () -> runtime.container(id).state() instanceof ContainerState.Exited);
         assertThatThrownBy(() -> runtime.openAttach(id, new StreamOptions(true, true, true, false)))
-                .isInstanceOf(RuntimeFailure.class);
+                .isInstanceOf(ContainerRuntimeException.class);
     }
 
     @Test
     void attachesToATerminal() throws Exception {
-        String id = running(Specs.interactive(spec(List.of("sh", "-c", AWAIT_SIZE)), true));
+        String id = running(TestSpecs.interactive(spec(List.of("sh", "-c", AWAIT_SIZE)), true));
         var options = new StreamOptions(true, true, false, true);
         try (StreamSession session = runtime.openAttach(id, options)) {
             session.resize(99, 22);
@@ -132,14 +132,14 @@ public abstract class StreamsContract {
                 PATIENCE,
                 "end",
                 () -> runtime.container(id).state() instanceof ContainerState.Exited);
-        var log = new CollectedLog();
+        var log = new CollectingLogSink();
         runtime.readLogs(id, LogOptions.all(), log);
         assertThat(log.stdout()).contains("22 99");
     }
 
     @Test
     void letsGoOfACommandWithoutWaitingForIt() throws Exception {
-        String id = running(spec(Programs.FOREVER));
+        String id = running(spec(TestCommands.FOREVER));
         var options = new StreamOptions(false, true, false, false);
         StreamSession session = runtime.openExec(id, List.of("sleep", "100"), options);
         InputStream stdout = session.stdout();
@@ -160,8 +160,8 @@ public abstract class StreamsContract {
     @Test
     void keepsTheStreamsOfALogApart() throws InterruptedException {
         String id = running(spec(List.of("sh", "-c", "echo out; echo err >&2; sleep 100")));
-        var log = new CollectedLog();
-        var follower = new Follower(runtime, id, log);
+        var log = new CollectingLogSink();
+        var follower = new LogFollower(runtime, id, log);
         Eventually.within(
                 PATIENCE, "both", () -> log.stdout().length() + log.stderr().length() == 8);
         assertThat(log.stdout()).isEqualTo("out\n");
@@ -183,10 +183,10 @@ public abstract class StreamsContract {
                 PATIENCE,
                 "end",
                 () -> runtime.container(id).state() instanceof ContainerState.Exited);
-        var stamped = new CollectedLog();
+        var stamped = new CollectingLogSink();
         runtime.readLogs(id, new LogOptions(false, true, null, null, null), stamped);
         Instant third = Instant.parse(stamped.stdout().lines().toList().get(2).split(" ")[0]);
-        var log = new CollectedLog();
+        var log = new CollectingLogSink();
         runtime.readLogs(id, new LogOptions(false, false, third, null, null), log);
         assertThat(log.stdout()).isEqualTo("3\n4\n5\n");
     }
@@ -194,10 +194,10 @@ public abstract class StreamsContract {
     @Test
     void readsWholeLogsOfContainersWithALot() throws InterruptedException {
         String id = running(spec(List.of("sh", "-c", "seq 1 20000")));
-        var log = new CollectedLog();
-        var follower = new Follower(runtime, id, log);
+        var log = new CollectingLogSink();
+        var follower = new LogFollower(runtime, id, log);
         follower.awaitEnd(PATIENCE);
-        var later = new CollectedLog();
+        var later = new CollectingLogSink();
         runtime.readLogs(id, LogOptions.all(), later);
         assertThat(log.stdout()).isEqualTo(later.stdout()).startsWith("1\n2\n3\n");
         if (keepsAllOutput()) {
@@ -289,7 +289,7 @@ public abstract class StreamsContract {
 
     @Test
     void tellsThatNothingListensOnAPort() throws Exception {
-        String id = running(spec(Programs.FOREVER));
+        String id = running(spec(TestCommands.FOREVER));
         String sandbox = runtime.container(id).sandboxId();
         try (PortConnection connection = runtime.openPort(sandbox, 81)) {
             assertThat(connection.in().readAllBytes()).isEmpty();
@@ -316,8 +316,8 @@ public abstract class StreamsContract {
     @Test
     void letsAContainerSeeTheProcessesOfAnother() throws Exception {
         String id = running(spec(List.of("sleep", "4321")));
-        Image image = runtime.image(Specs.BUSYBOX);
-        var spec = Specs.container(pod, "debugger", 0, image, Programs.FOREVER);
+        Image image = runtime.image(TestSpecs.BUSYBOX);
+        var spec = TestSpecs.container(pod, "debugger", 0, image, TestCommands.FOREVER);
         String sandbox = runtime.container(id).sandboxId();
         String debugger = runtime.createContainer(sandbox, spec.sharingProcessesOf(id));
         runtime.startContainer(debugger);
@@ -335,13 +335,13 @@ public abstract class StreamsContract {
                 new SecurityContext(
                         null, 2345L, List.of(), false, false, List.of(), List.of(), false, null,
                         null, "nobody");
-        String id = running(Specs.with(spec(List.of("sleep", "600")), security));
+        String id = running(TestSpecs.with(spec(List.of("sleep", "600")), security));
         var result = runtime.exec(id, List.of("sh", "-c", "id -u; id -g"), Duration.ofMinutes(1));
         assertThat(result.text()).isEqualTo("65534\n2345\n");
     }
 
     protected final ContainerSpec spec(List<String> command) {
-        return Specs.container(pod, runtime.image(Specs.BUSYBOX), command);
+        return TestSpecs.container(pod, runtime.image(TestSpecs.BUSYBOX), command);
     }
 
     protected final String running(ContainerSpec spec) {

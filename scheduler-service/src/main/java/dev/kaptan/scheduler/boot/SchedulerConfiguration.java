@@ -2,12 +2,12 @@ package dev.kaptan.scheduler.boot;
 
 import dev.kaptan.client.boot.ActuatorConfiguration;
 import dev.kaptan.client.boot.ClientConfiguration;
-import dev.kaptan.client.boot.Component;
-import dev.kaptan.client.boot.MetricsAccess;
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.boot.ComponentIdentity;
+import dev.kaptan.client.boot.MetricsAuthConfiguration;
+import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.trace.PodTrace;
+import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.scheduler.process.SchedulerProcess;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,21 +25,21 @@ import java.time.InstantSource;
 /** The beans of the scheduler. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SchedulerProperties.class)
-@Import({ActuatorConfiguration.class, ClientConfiguration.class, MetricsAccess.class})
+@Import({ActuatorConfiguration.class, ClientConfiguration.class, MetricsAuthConfiguration.class})
 public class SchedulerConfiguration {
 
     @Bean
-    Component component(SchedulerProperties properties) {
-        return new Component("scheduler", properties.schedulerName(), "");
+    ComponentIdentity component(SchedulerProperties properties) {
+        return new ComponentIdentity("scheduler", properties.schedulerName(), "");
     }
 
     @Bean(initMethod = "start", destroyMethod = "close")
     SchedulerProcess schedulerProcess(
             SchedulerProperties properties,
             KubernetesClient client,
-            Informers informers,
+            SharedInformers informers,
             EventRecorder events,
-            ObjectProvider<PodTrace> trace,
+            ObjectProvider<PodTracer> trace,
             MeterRegistry registry) {
         return new SchedulerProcess(
                 properties.settings(),
@@ -47,7 +47,7 @@ public class SchedulerConfiguration {
                 client,
                 informers,
                 events,
-                trace.getIfAvailable(() -> PodTrace.OFF),
+                trace.getIfAvailable(() -> PodTracer.OFF),
                 registry,
                 InstantSource.system());
     }

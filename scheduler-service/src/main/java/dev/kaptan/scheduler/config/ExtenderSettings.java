@@ -50,7 +50,7 @@ public record ExtenderSettings(
         ignoredResources = Set.copyOf(ignoredResources);
     }
 
-    static List<ExtenderSettings> read(Fields file, Problems problems) {
+    static List<ExtenderSettings> read(ConfigFields file, ConfigErrors problems) {
         var managed = new HashSet<String>();
         var extenders = file.objects("extenders", each -> read(each, managed, problems));
         long binders = extenders.stream().filter(each -> !each.bindVerb.isEmpty()).count();
@@ -63,7 +63,7 @@ public record ExtenderSettings(
         return extenders;
     }
 
-    private static ExtenderSettings read(Fields fields, Set<String> managed, Problems problems) {
+    private static ExtenderSettings read(ConfigFields fields, Set<String> managed, ConfigErrors problems) {
         int weight = fields.number("weight", 0);
         if (!fields.text("prioritizeVerb", "").isEmpty() && weight <= 0) {
             problems.invalid(
@@ -86,29 +86,29 @@ public record ExtenderSettings(
                 weight,
                 timeout(fields, problems),
                 fields.flag("nodeCacheCapable"),
-                resources.stream().map(Managed::name).collect(Collectors.toSet()),
+                resources.stream().map(ManagedResource::name).collect(Collectors.toSet()),
                 resources.stream()
-                        .filter(Managed::ignored)
-                        .map(Managed::name)
+                        .filter(ManagedResource::ignored)
+                        .map(ManagedResource::name)
                         .collect(Collectors.toSet()),
                 fields.flag("ignorable"),
                 tls == null ? null : tls.whole(ExtenderSettings::tls));
     }
 
-    private record Managed(String name, boolean ignored) {}
+    private record ManagedResource(String name, boolean ignored) {}
 
-    private static Managed managed(Fields fields, Set<String> seen, Problems problems) {
+    private static ManagedResource managed(ConfigFields fields, Set<String> seen, ConfigErrors problems) {
         var name = fields.text("name", "");
         if (!name.contains("/") || name.contains("kubernetes.io/")) {
             problems.invalid(fields.at("name"), name, "is an invalid extended resource name");
         } else if (!seen.add(name)) {
             problems.invalid(fields.at("name"), name, "duplicate extender managed resource name");
         }
-        return new Managed(name, fields.flag("ignoredByScheduler"));
+        return new ManagedResource(name, fields.flag("ignoredByScheduler"));
     }
 
     /** In Go's notation. */
-    private static Duration timeout(Fields fields, Problems problems) {
+    private static Duration timeout(ConfigFields fields, ConfigErrors problems) {
         var text = fields.text("httpTimeout", "");
         if (text.isEmpty()) {
             return TIMEOUT;
@@ -125,7 +125,7 @@ public record ExtenderSettings(
         return TIMEOUT;
     }
 
-    private static Tls tls(Fields fields) {
+    private static Tls tls(ConfigFields fields) {
         return new Tls(
                 fields.flag("insecure"),
                 fields.text("caFile"),

@@ -27,19 +27,19 @@ public record PluginArgs(
         ScoringStrategy strategy,
         Set<String> ignoredResources,
         Set<String> balanced,
-        @Nullable List<DefaultSpread> spread,
+        @Nullable List<DefaultSpreadConstraint> spread,
         @Nullable NodeAffinity addedAffinity,
-        Neighbours neighbours,
-        Candidates candidates) {
+        InterPodAffinityArgs neighbours,
+        DefaultPreemptionArgs candidates) {
 
     /**
      * @param hardWeight how much a required affinity of a Pod that is there counts
      * @param ignoresPreferences whether preferences of Pods that are there do not count
      */
-    public record Neighbours(int hardWeight, boolean ignoresPreferences) {}
+    public record InterPodAffinityArgs(int hardWeight, boolean ignoresPreferences) {}
 
     /** Preemption looks at that part of the Nodes, but at no fewer than so many. */
-    public record Candidates(int percentage, int absolute) {}
+    public record DefaultPreemptionArgs(int percentage, int absolute) {}
 
     private static final int BIND_SECONDS = 600;
     private static final Set<String> CONFIGURABLE =
@@ -53,10 +53,10 @@ public record PluginArgs(
                     "VolumeBinding");
 
     /** Upstream's defaults. */
-    public static final PluginArgs DEFAULT = new Reader(Map.of(), new Problems()).args();
+    public static final PluginArgs DEFAULT = new ArgsReader(Map.of(), new ConfigErrors()).args();
 
-    static PluginArgs read(Fields profile, Problems problems) {
-        var given = new HashMap<String, Fields>();
+    static PluginArgs read(ConfigFields profile, ConfigErrors problems) {
+        var given = new HashMap<String, ConfigFields>();
         profile.objects(
                 "pluginConfig",
                 entry -> {
@@ -70,14 +70,14 @@ public record PluginArgs(
                     }
                     return name;
                 });
-        return new Reader(given, problems).args();
+        return new ArgsReader(given, problems).args();
     }
 
     /** Reads the settings of each plug-in; those that are not given are upstream's. */
-    private record Reader(Map<String, Fields> given, Problems problems) {
+    private record ArgsReader(Map<String, ConfigFields> given, ConfigErrors problems) {
 
-        private <T> T of(String plugin, Function<Fields, T> read) {
-            var fields = given.getOrDefault(plugin, Fields.of(Map.of(), problems));
+        private <T> T of(String plugin, Function<ConfigFields, T> read) {
+            var fields = given.getOrDefault(plugin, ConfigFields.of(Map.of(), problems));
             fields.ignore("apiVersion", "kind");
             return fields.whole(read);
         }
@@ -101,7 +101,7 @@ public record PluginArgs(
                     of(
                             "InterPodAffinity",
                             each ->
-                                    new Neighbours(
+                                    new InterPodAffinityArgs(
                                             number(each, "hardPodAffinityWeight", 1, 100),
                                             each.flag("ignorePreferredTermsOfExistingPods")));
             of("VolumeBinding", this::volumes);
@@ -109,13 +109,13 @@ public record PluginArgs(
                     strategy,
                     ignored,
                     balanced,
-                    of("PodTopologySpread", each -> DefaultSpread.read(each, problems)),
+                    of("PodTopologySpread", each -> DefaultSpreadConstraint.read(each, problems)),
                     of("NodeAffinity", this::affinity),
                     neighbours,
                     of("DefaultPreemption", this::candidates));
         }
 
-        private String volumes(Fields fields) {
+        private String volumes(ConfigFields fields) {
             int seconds = fields.number("bindTimeoutSeconds", BIND_SECONDS);
             if (seconds != BIND_SECONDS) {
                 problems.invalid(
@@ -126,14 +126,14 @@ public record PluginArgs(
             return "";
         }
 
-        private int number(Fields fields, String name, int otherwise, int most) {
+        private int number(ConfigFields fields, String name, int otherwise, int most) {
             int number = fields.number(name, otherwise);
             problems.range(
                     fields.at(name), number, 0, most, "not in valid range [0, %d]".formatted(most));
             return number;
         }
 
-        private Candidates candidates(Fields fields) {
+        private DefaultPreemptionArgs candidates(ConfigFields fields) {
             int percentage = number(fields, "minCandidateNodesPercentage", 10, 100);
             int absolute = number(fields, "minCandidateNodesAbsolute", 100, Integer.MAX_VALUE);
             if (percentage == 0 && absolute == 0) {
@@ -142,10 +142,10 @@ public record PluginArgs(
                         0,
                         "cannot be zero at the same time as minCandidateNodesAbsolute");
             }
-            return new Candidates(percentage, absolute);
+            return new DefaultPreemptionArgs(percentage, absolute);
         }
 
-        private @Nullable NodeAffinity affinity(Fields fields) {
+        private @Nullable NodeAffinity affinity(ConfigFields fields) {
             var added = fields.raw("addedAffinity");
             if (added == null) {
                 return null;

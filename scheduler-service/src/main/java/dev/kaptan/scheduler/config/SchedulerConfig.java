@@ -33,7 +33,7 @@ public record SchedulerConfig(
      * @param percentageOfNodesToScore 1 to 100, or 0 to adapt to the cluster
      */
     public record Profile(
-            String schedulerName, int percentageOfNodesToScore, Plugins plugins, PluginArgs args) {}
+            String schedulerName, int percentageOfNodesToScore, ProfilePlugins plugins, PluginArgs args) {}
 
     public SchedulerConfig {
         profiles = List.copyOf(profiles);
@@ -63,7 +63,7 @@ public record SchedulerConfig(
                         new Profile(
                                 schedulerName,
                                 percentageOfNodesToScore,
-                                Plugins.DEFAULT,
+                                ProfilePlugins.DEFAULT,
                                 PluginArgs.DEFAULT)),
                 List.of());
     }
@@ -103,13 +103,13 @@ public record SchedulerConfig(
                                     KIND,
                                     VERSION));
         }
-        var problems = new Problems();
-        var config = Fields.of(file, problems).whole(fields -> read(fields, problems));
+        var problems = new ConfigErrors();
+        var config = ConfigFields.of(file, problems).whole(fields -> read(fields, problems));
         problems.throwIfAny();
         return config;
     }
 
-    private static SchedulerConfig read(Fields file, Problems problems) {
+    private static SchedulerConfig read(ConfigFields file, ConfigErrors problems) {
         // What is set by properties of this service, and what only upstream's process has.
         file.ignore(
                 "apiVersion",
@@ -141,7 +141,7 @@ public record SchedulerConfig(
                 ExtenderSettings.read(file, problems));
     }
 
-    private static int percentage(Fields fields, int otherwise, Problems problems) {
+    private static int percentage(ConfigFields fields, int otherwise, ConfigErrors problems) {
         int percentage = fields.number("percentageOfNodesToScore", otherwise);
         problems.range(
                 fields.at("percentageOfNodesToScore"),
@@ -152,16 +152,16 @@ public record SchedulerConfig(
         return percentage;
     }
 
-    private static Profile profile(Fields fields, int otherwise, Problems problems) {
+    private static Profile profile(ConfigFields fields, int otherwise, ConfigErrors problems) {
         return new Profile(
                 fields.text("schedulerName", ""),
                 percentage(fields, otherwise, problems),
-                Plugins.read(fields, problems),
+                ProfilePlugins.read(fields, problems),
                 PluginArgs.read(fields, problems));
     }
 
     /** Only a single profile may go without. */
-    private static void requireNames(List<Profile> profiles, Problems problems) {
+    private static void requireNames(List<Profile> profiles, ConfigErrors problems) {
         var seen = new HashMap<String, Integer>();
         for (int i = 0; i < profiles.size(); i++) {
             var profile = profiles.get(i);

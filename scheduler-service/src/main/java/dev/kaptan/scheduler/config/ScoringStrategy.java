@@ -11,7 +11,7 @@ import java.util.Map;
  * @param shape of the function from the percentage in use to a score from 0 to 10, for {@code
  *     RequestedToCapacityRatio}
  */
-public record ScoringStrategy(Type type, Map<String, Integer> weights, List<Point> shape) {
+public record ScoringStrategy(Type type, Map<String, Integer> weights, List<UtilizationShapePoint> shape) {
     private static final List<String> TYPES =
             List.of("LeastAllocated", "MostAllocated", "RequestedToCapacityRatio");
 
@@ -29,19 +29,19 @@ public record ScoringStrategy(Type type, Map<String, Integer> weights, List<Poin
     }
 
     /** A corner of the function. */
-    public record Point(int utilization, int score) {}
+    public record UtilizationShapePoint(int utilization, int score) {}
 
     public ScoringStrategy {
         weights = Map.copyOf(weights);
         shape = List.copyOf(shape);
     }
 
-    static ScoringStrategy read(Fields args, Problems problems) {
+    static ScoringStrategy read(ConfigFields args, ConfigErrors problems) {
         var strategy = args.object("scoringStrategy");
         return strategy == null ? DEFAULT : strategy.whole(fields -> strategy(fields, problems));
     }
 
-    private static ScoringStrategy strategy(Fields fields, Problems problems) {
+    private static ScoringStrategy strategy(ConfigFields fields, ConfigErrors problems) {
         var name = fields.text("type", "");
         if (!TYPES.contains(name)) {
             problems.notSupported(fields.at("type"), name, TYPES);
@@ -59,12 +59,12 @@ public record ScoringStrategy(Type type, Map<String, Integer> weights, List<Poin
                     fields.at("requestedToCapacityRatio"),
                     "must be specified when type is RequestedToCapacityRatio");
         }
-        var shape = ratio == null ? List.<Point>of() : ratio.whole(each -> shape(each, problems));
+        var shape = ratio == null ? List.<UtilizationShapePoint>of() : ratio.whole(each -> shape(each, problems));
         return new ScoringStrategy(type, weights, shape);
     }
 
     /** Those without a weight count once; without any, CPU and memory do. */
-    static Map<String, Integer> resources(Fields fields, Problems problems) {
+    static Map<String, Integer> resources(ConfigFields fields, ConfigErrors problems) {
         var weights = new LinkedHashMap<String, Integer>();
         fields.objects(
                 "resources",
@@ -82,7 +82,7 @@ public record ScoringStrategy(Type type, Map<String, Integer> weights, List<Poin
         return weights.isEmpty() ? DEFAULT_WEIGHTS : weights;
     }
 
-    private static List<Point> shape(Fields ratio, Problems problems) {
+    private static List<UtilizationShapePoint> shape(ConfigFields ratio, ConfigErrors problems) {
         var shape =
                 ratio.objects(
                         "shape",
@@ -97,7 +97,7 @@ public record ScoringStrategy(Type type, Map<String, Integer> weights, List<Poin
                                     "not in valid range [0, 100]");
                             problems.range(
                                     each.at("score"), score, 0, 10, "not in valid range [0, 10]");
-                            return new Point(utilization, score);
+                            return new UtilizationShapePoint(utilization, score);
                         });
         if (shape.isEmpty()) {
             problems.required(ratio.at("shape"), "at least one point must be specified");

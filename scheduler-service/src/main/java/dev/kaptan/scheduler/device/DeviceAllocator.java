@@ -18,21 +18,21 @@ final class DeviceAllocator {
 
     private static final String TOO_FEW = "cannot allocate all claims";
 
-    private final List<AskedClaim> claims;
-    private final Inventory inventory;
+    private final List<UnallocatedClaim> claims;
+    private final DeviceInventory inventory;
     private final Predicate<DeviceId> taken;
-    private final Selectors selectors;
-    private final Steps steps = new Steps();
+    private final DeviceSelectors selectors;
+    private final DeviceSearchBudget steps = new DeviceSearchBudget();
     private final Map<NodeDescription, Optional<String>> lacks = new IdentityHashMap<>();
 
     /**
      * @param taken whether a claim has the device already
      */
     DeviceAllocator(
-            List<AskedClaim> claims,
-            Inventory inventory,
+            List<UnallocatedClaim> claims,
+            DeviceInventory inventory,
             Predicate<DeviceId> taken,
-            Selectors selectors) {
+            DeviceSelectors selectors) {
         this.claims = List.copyOf(claims);
         this.inventory = inventory;
         this.taken = taken;
@@ -48,30 +48,29 @@ final class DeviceAllocator {
         try {
             var found = choose(node);
             return Optional.empty();
-        } catch (Refusal refusal) {
+        } catch (DeviceAllocationException refusal) {
             return Optional.of(String.valueOf(refusal.getMessage()));
         }
     }
 
     /**
      * The allocation of each claim, in their order.
-     *
-     * @throws Refusal if there are not enough devices
+     * @throws DeviceAllocationException if there are not enough devices
      */
     List<AllocationResult> allocate(NodeDescription node) {
         var choices = choose(node);
         var results = new ArrayList<AllocationResult>();
         for (int i = 0; i < claims.size(); i++) {
-            results.add(Allocations.of(claims.get(i), choices.get(i), node.name()));
+            results.add(AllocationResults.of(claims.get(i), choices.get(i), node.name()));
         }
         return results;
     }
 
-    private List<List<Search.Choice>> choose(NodeDescription node) {
+    private List<List<DeviceSearch.DeviceChoice>> choose(NodeDescription node) {
         steps.nextNode();
-        var choices = new Search(claims, inventory.on(node), taken, selectors, steps).run();
+        var choices = new DeviceSearch(claims, inventory.on(node), taken, selectors, steps).run();
         if (choices.size() < claims.size()) {
-            throw new Refusal(TOO_FEW);
+            throw new DeviceAllocationException(TOO_FEW);
         }
         return choices;
     }

@@ -7,8 +7,8 @@ import dev.kaptan.scheduler.model.PodInfo;
 public interface DeviceLookup {
 
     /** Of a cluster without ResourceClaims. */
-    DeviceLookup NONE = pod -> DeviceDemand.NOTHING;
+    DeviceLookup NONE = pod -> DeviceRequirements.NOTHING;
 
     /** To be asked of Pods with ResourceClaims. */
-    DeviceDemand of(PodInfo pod);
+    DeviceRequirements of(PodInfo pod);
 }

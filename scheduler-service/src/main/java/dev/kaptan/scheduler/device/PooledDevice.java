@@ -29,7 +29,7 @@ final class PooledDevice {
     private static final int MOST_ANSWERS = 100;
 
     private final DeviceId id;
-    private final Pool pool;
+    private final ResourcePool pool;
     private final Device stated;
     private final @Nullable String nodeName;
     private final @Nullable NodeSelector nodeSelector;
@@ -43,7 +43,7 @@ final class PooledDevice {
      * @param nodeSelector selects the Nodes that have it; null for all
      */
     PooledDevice(
-            Pool pool,
+            ResourcePool pool,
             Device stated,
             @Nullable String nodeName,
             @Nullable NodeSelector nodeSelector) {
@@ -63,7 +63,7 @@ final class PooledDevice {
         return id;
     }
 
-    Pool pool() {
+    ResourcePool pool() {
         return pool;
     }
 
@@ -135,10 +135,9 @@ final class PooledDevice {
 
     /**
      * Whether an expression selects it.
-     *
-     * @throws DeviceSelector.SelectorFailure if the expression cannot tell
+     * @throws DeviceSelector.DeviceSelectorException if the expression cannot tell
      */
-    boolean isSelectedBy(String expression, DeviceSelector selector, Steps steps) {
+    boolean isSelectedBy(String expression, DeviceSelector selector, DeviceSearchBudget steps) {
         Boolean known = answers.get(expression);
         if (known == null) {
             if (answers.size() >= MOST_ANSWERS) {

@@ -63,7 +63,7 @@ public record Diagnosis(
 
         private final List<Integer> crowded = new ArrayList<>();
 
-        void add(int index, Filter filter, Verdict.Rejected rejection) {
+        void add(int index, FilterPlugin filter, FilterResult.Rejected rejection) {
             if (rejection.removalMayHelp()) {
                 crowded.add(index);
             }

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.framework;
 
-import dev.kaptan.scheduler.framework.Preemption.Outcome.Evict;
+import dev.kaptan.scheduler.framework.Preemption.Outcome.Candidate;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 
@@ -18,8 +18,7 @@ public interface Extender {
 
     /**
      * Why the Pod cannot run on some of the Nodes, by their names.
-     *
-     * @throws ExtenderFailure if there is no answer, and Pods must not be scheduled without it
+     * @throws ExtenderException if there is no answer, and Pods must not be scheduled without it
      */
     Map<String, String> refusals(PodInfo pod, List<NodeInfo> feasible);
 
@@ -31,20 +30,19 @@ public interface Extender {
 
     /**
      * The ways to make room for the Pod that it accepts, each with the victims that it wants.
-     *
      * @param nodes those of the candidates, by their names
-     * @throws ExtenderFailure if there is no answer, and Pods must not be evicted without it
+     * @throws ExtenderException if there is no answer, and Pods must not be evicted without it
      */
-    default List<Evict> evictions(
-            PodInfo pod, List<Evict> candidates, Map<String, NodeInfo> nodes) {
+    default List<Candidate> evictions(
+            PodInfo pod, List<Candidate> candidates, Map<String, NodeInfo> nodes) {
         return candidates;
     }
 
     /** A Pod is not scheduled now, as an extender that it needs does not answer. */
-    final class ExtenderFailure extends RuntimeException {
+    final class ExtenderException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        public ExtenderFailure(String message) {
+        public ExtenderException(String message) {
             super(message);
         }
     }

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.framework;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 
@@ -35,20 +35,20 @@ public final class Preemption {
      * The least loss first: by broken budgets, then by the highest priority among the victims, then
      * by their sum.
      */
-    private static final Comparator<Outcome.Evict> LEAST_LOSS =
-            Comparator.comparingInt(Outcome.Evict::breaking)
+    private static final Comparator<Outcome.Candidate> LEAST_LOSS =
+            Comparator.comparingInt(Outcome.Candidate::breaking)
                     .thenComparingInt(evict -> highestPriority(evict.victims()))
                     .thenComparingLong(evict -> sumOfPriorities(evict.victims()))
                     .thenComparingInt(evict -> evict.victims().size());
 
-    private final List<Filter> filters;
+    private final List<FilterPlugin> filters;
     private final List<Extender> extenders;
-    private final BudgetLookup budgets;
+    private final DisruptionBudgetLookup budgets;
     private final int percentage;
     private final int atLeast;
     private final RandomGenerator random;
 
-    public Preemption(List<Filter> filters, BudgetLookup budgets, RandomGenerator random) {
+    public Preemption(List<FilterPlugin> filters, DisruptionBudgetLookup budgets, RandomGenerator random) {
         this(filters, List.of(), budgets, PERCENTAGE, ENOUGH, random);
     }
 
@@ -58,9 +58,9 @@ public final class Preemption {
      * @param atLeast so many of them in any case
      */
     public Preemption(
-            List<Filter> filters,
+            List<FilterPlugin> filters,
             List<Extender> extenders,
-            BudgetLookup budgets,
+            DisruptionBudgetLookup budgets,
             int percentage,
             int atLeast,
             RandomGenerator random) {
@@ -80,38 +80,38 @@ public final class Preemption {
          *
          * @param breaking how many of them break a PodDisruptionBudget
          */
-        record Evict(String nodeName, List<PodInfo> victims, int breaking) implements Outcome {
-            public Evict {
+        record Candidate(String nodeName, List<PodInfo> victims, int breaking) implements Outcome {
+            public Candidate {
                 victims = List.copyOf(victims);
             }
         }
 
         /** No preemption, for the reason in the message. */
-        record Futile(String message) implements Outcome {}
+        record NoCandidate(String message) implements Outcome {}
     }
 
-    public Outcome plan(PodInfo pod, Snapshot cluster, Diagnosis diagnosis) {
+    public Outcome plan(PodInfo pod, ClusterSnapshot cluster, Diagnosis diagnosis) {
         if (!pod.mayPreempt()) {
-            return new Outcome.Futile("preemption: not eligible due to preemptionPolicy=Never.");
+            return new Outcome.NoCandidate("preemption: not eligible due to preemptionPolicy=Never.");
         }
         var reasons = new TreeMap<String, Integer>();
-        var candidates = new ArrayList<Outcome.Evict>();
+        var candidates = new ArrayList<Outcome.Candidate>();
         var nodes = new HashMap<String, NodeInfo>();
         var rules = filters.stream().map(filter -> rule(filter, pod, cluster)).toList();
         for (int index : sample(diagnosis)) {
-            Outcome.@Nullable Evict candidate = candidate(pod, rules, cluster, index, reasons);
+            Outcome.@Nullable Candidate candidate = candidate(pod, rules, cluster, index, reasons);
             if (candidate != null) {
                 candidates.add(candidate);
                 nodes.put(candidate.nodeName(), cluster.nodes().get(index));
             }
         }
         return candidates.isEmpty()
-                ? new Outcome.Futile(explain(diagnosis, reasons))
+                ? new Outcome.NoCandidate(explain(diagnosis, reasons))
                 : choose(pod, candidates, nodes);
     }
 
     private Outcome choose(
-            PodInfo pod, List<Outcome.Evict> candidates, Map<String, NodeInfo> nodes) {
+            PodInfo pod, List<Outcome.Candidate> candidates, Map<String, NodeInfo> nodes) {
         var accepted = candidates;
         for (Extender extender : extenders) {
             if (!accepted.isEmpty() && extender.concerns(pod)) {
@@ -119,7 +119,7 @@ public final class Preemption {
             }
         }
         return accepted.isEmpty()
-                ? new Outcome.Futile("preemption: no candidate node for preemption")
+                ? new Outcome.NoCandidate("preemption: no candidate node for preemption")
                 : Collections.min(accepted, LEAST_LOSS);
     }
 
@@ -145,10 +145,10 @@ public final class Preemption {
         return "preemption: " + Diagnosis.sentence(diagnosis.nodes(), reasons);
     }
 
-    private Outcome.@Nullable Evict candidate(
+    private Outcome.@Nullable Candidate candidate(
             PodInfo pod,
-            List<Rule> rules,
-            Snapshot cluster,
+            List<PreemptionFilter> rules,
+            ClusterSnapshot cluster,
             int index,
             Map<String, Integer> reasons) {
         NodeInfo node = cluster.nodes().get(index);
@@ -161,14 +161,14 @@ public final class Preemption {
             reasons.merge(NO_VICTIMS, 1, Integer::sum);
             return null;
         }
-        if (judge(rules, cluster.without(index, lesser), index) instanceof Verdict.Rejected why) {
+        if (judge(rules, cluster.without(index, lesser), index) instanceof FilterResult.Rejected why) {
             why.reasons().forEach(reason -> reasons.merge(reason, 1, Integer::sum));
             return null;
         }
-        var breaking = Protection.broken(lesser, budgets);
+        var breaking = PdbViolations.broken(lesser, budgets);
         var victims = victims(rules, cluster, index, protectedFirst(lesser, breaking));
         int broken = (int) victims.stream().filter(one -> breaking.contains(one.uid())).count();
-        return new Outcome.Evict(node.name(), victims, broken);
+        return new Outcome.Candidate(node.name(), victims, broken);
     }
 
     private static List<PodInfo> protectedFirst(List<PodInfo> pods, Set<String> breaking) {
@@ -179,11 +179,11 @@ public final class Preemption {
 
     /** Keeps every victim that need not leave, beginning with the first one. */
     private static List<PodInfo> victims(
-            List<Rule> rules, Snapshot cluster, int index, List<PodInfo> lesser) {
+            List<PreemptionFilter> rules, ClusterSnapshot cluster, int index, List<PodInfo> lesser) {
         var victims = new ArrayList<>(lesser);
         for (PodInfo spared : lesser) {
             victims.remove(spared);
-            if (judge(rules, cluster.without(index, victims), index) instanceof Verdict.Rejected) {
+            if (judge(rules, cluster.without(index, victims), index) instanceof FilterResult.Rejected) {
                 victims.add(spared);
             }
         }
@@ -191,11 +191,11 @@ public final class Preemption {
     }
 
     /** A filter made ready for the Pod, and for a cluster that some other Pods have left. */
-    private interface Rule {
-        @Nullable NodeCheck in(Snapshot cluster);
+    private interface PreemptionFilter {
+        @Nullable NodePredicate in(ClusterSnapshot cluster);
     }
 
-    private static Rule rule(Filter filter, PodInfo pod, Snapshot cluster) {
+    private static PreemptionFilter rule(FilterPlugin filter, PodInfo pod, ClusterSnapshot cluster) {
         if (filter.countsPods()) {
             return smaller -> filter.prepare(pod, smaller);
         }
@@ -203,15 +203,15 @@ public final class Preemption {
         return smaller -> check;
     }
 
-    private static Verdict judge(List<Rule> rules, Snapshot cluster, int index) {
-        for (Rule rule : rules) {
+    private static FilterResult judge(List<PreemptionFilter> rules, ClusterSnapshot cluster, int index) {
+        for (PreemptionFilter rule : rules) {
             var check = rule.in(cluster);
             if (check != null
-                    && check.fits(cluster.nodes().get(index)) instanceof Verdict.Rejected why) {
+                    && check.fits(cluster.nodes().get(index)) instanceof FilterResult.Rejected why) {
                 return why;
             }
         }
-        return Verdict.FEASIBLE;
+        return FilterResult.FEASIBLE;
     }
 
     private static int highestPriority(List<PodInfo> victims) {

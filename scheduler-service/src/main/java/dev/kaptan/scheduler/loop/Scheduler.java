@@ -1,16 +1,16 @@
 package dev.kaptan.scheduler.loop;
 
-import dev.kaptan.scheduler.cluster.ClusterState;
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Decision;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.Diagnosis;
-import dev.kaptan.scheduler.framework.Extender.ExtenderFailure;
-import dev.kaptan.scheduler.framework.Placement;
+import dev.kaptan.scheduler.framework.Extender.ExtenderException;
 import dev.kaptan.scheduler.framework.Preemption;
-import dev.kaptan.scheduler.framework.Profile;
-import dev.kaptan.scheduler.loop.DevicePort.Reservation;
+import dev.kaptan.scheduler.framework.ScheduleResult;
+import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
+import dev.kaptan.scheduler.framework.SchedulingProfile;
+import dev.kaptan.scheduler.loop.DeviceBinder.Reservation;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.queue.BackOff;
+import dev.kaptan.scheduler.queue.PodBackoff;
 import dev.kaptan.scheduler.queue.QueuedPod;
 import dev.kaptan.scheduler.queue.SchedulingQueue;
 
@@ -31,11 +31,11 @@ public final class Scheduler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
-    private final ClusterState cluster = new ClusterState();
-    private final Pending pending;
-    private final Map<String, Profile> profiles;
-    private final Dispatch dispatch;
-    private final Intake intake;
+    private final SchedulerCache cluster = new SchedulerCache();
+    private final BlockingSchedulingQueue pending;
+    private final Map<String, SchedulingProfile> profiles;
+    private final BindingCycle dispatch;
+    private final SchedulerEventHandlers intake;
     private final SchedulerMetrics metrics;
 
     /**
@@ -43,15 +43,15 @@ public final class Scheduler {
      */
     public Scheduler(
             String name,
-            Placement placement,
+            SchedulingAlgorithm placement,
             Preemption preemption,
-            Ports ports,
-            Threads threads,
+            SchedulerPorts ports,
+            ApiExecutor threads,
             SchedulerMetrics metrics,
             InstantSource clock) {
         this(
-                Map.of(name, new Profile(placement, preemption)),
-                BackOff.STANDARD,
+                Map.of(name, new SchedulingProfile(placement, preemption)),
+                PodBackoff.STANDARD,
                 ports,
                 threads,
                 metrics,
@@ -62,21 +62,21 @@ public final class Scheduler {
      * @param profiles by the {@code .spec.schedulerName} of their Pods
      */
     public Scheduler(
-            Map<String, Profile> profiles,
-            BackOff backOff,
-            Ports ports,
-            Threads threads,
+            Map<String, SchedulingProfile> profiles,
+            PodBackoff backOff,
+            SchedulerPorts ports,
+            ApiExecutor threads,
             SchedulerMetrics metrics,
             InstantSource clock) {
         this.profiles = Map.copyOf(profiles);
         this.metrics = metrics;
-        this.pending = new Pending(new SchedulingQueue(clock, backOff), clock);
-        this.dispatch = new Dispatch(cluster, pending, ports, metrics, threads);
-        this.intake = new Intake(profiles.keySet(), cluster, pending);
+        this.pending = new BlockingSchedulingQueue(new SchedulingQueue(clock, backOff), clock);
+        this.dispatch = new BindingCycle(cluster, pending, ports, metrics, threads);
+        this.intake = new SchedulerEventHandlers(profiles.keySet(), cluster, pending);
         metrics.watch(pending::sizes);
     }
 
-    public Intake intake() {
+    public SchedulerEventHandlers intake() {
         return intake;
     }
 
@@ -98,16 +98,16 @@ public final class Scheduler {
             return;
         }
         try {
-            Profile profile = Objects.requireNonNull(profiles.get(pod.schedulerName()));
+            SchedulingProfile profile = Objects.requireNonNull(profiles.get(pod.schedulerName()));
             PodInfo complete = profile.defaults().apply(pod);
-            Snapshot snapshot = cluster.snapshotFor(pod);
+            ClusterSnapshot snapshot = cluster.snapshotFor(pod);
             switch (decide(profile, complete, snapshot)) {
-                case Decision.Place place -> place(queued, place.nodeName());
-                case Decision.Nowhere(Diagnosis diagnosis) ->
+                case ScheduleResult.Scheduled place -> place(queued, place.nodeName());
+                case ScheduleResult.Unschedulable(Diagnosis diagnosis) ->
                         dispatch.park(
                                 pod, diagnosis, makeRoom(profile, complete, snapshot, diagnosis));
             }
-        } catch (ExtenderFailure silent) {
+        } catch (ExtenderException silent) {
             dispatch.fail(pod, String.valueOf(silent.getMessage()));
         } catch (RuntimeException | StackOverflowError bug) { // no Pod may end this loop
             LOG.error("scheduling {} failed", pod.name(), bug);
@@ -134,25 +134,25 @@ public final class Scheduler {
         }
     }
 
-    private Decision decide(Profile profile, PodInfo pod, Snapshot snapshot) {
+    private ScheduleResult decide(SchedulingProfile profile, PodInfo pod, ClusterSnapshot snapshot) {
         long start = System.nanoTime();
-        Decision decision = profile.placement().decide(pod, snapshot);
+        ScheduleResult decision = profile.placement().decide(pod, snapshot);
         metrics.attempted(Duration.ofNanos(System.nanoTime() - start));
         return decision;
     }
 
     private Preemption.Outcome makeRoom(
-            Profile profile, PodInfo pod, Snapshot snapshot, Diagnosis diagnosis) {
+            SchedulingProfile profile, PodInfo pod, ClusterSnapshot snapshot, Diagnosis diagnosis) {
         Preemption preemption = profile.preemption();
         if (preemption == null) {
-            return new Preemption.Outcome.Futile("");
+            return new Preemption.Outcome.NoCandidate("");
         }
         if (cluster.awaitsRoom(pod)) {
-            return new Preemption.Outcome.Futile(
+            return new Preemption.Outcome.NoCandidate(
                     "preemption: not eligible due to a terminating pod on the nominated node.");
         }
         Preemption.Outcome outcome = preemption.plan(pod, snapshot, diagnosis);
-        if (outcome instanceof Preemption.Outcome.Evict evict) {
+        if (outcome instanceof Preemption.Outcome.Candidate evict) {
             cluster.nominate(pod, evict.nodeName());
         }
         return outcome;

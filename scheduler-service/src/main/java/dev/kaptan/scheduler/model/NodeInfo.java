@@ -70,7 +70,7 @@ public final class NodeInfo {
     }
 
     private NodeInfo recounted(PodInfo[] nowOnIt, PodInfo changed, int sign) {
-        PodDemand demand = changed.demand();
+        PodResourceDemand demand = changed.demand();
         return new NodeInfo(
                 description,
                 nowOnIt,

@@ -7,7 +7,7 @@ import java.util.Map;
  * A {@code NodeSelectorTerm}: all of its conditions must hold. A term without conditions matches no
  * Node (documented upstream: "a null or empty node selector term matches no objects").
  */
-public record NodeTerm(List<Requirement> expressions, List<Requirement> fields) {
+public record NodeTerm(List<SelectorRequirement> expressions, List<SelectorRequirement> fields) {
 
     public NodeTerm {
         expressions = List.copyOf(expressions);
@@ -26,8 +26,8 @@ public record NodeTerm(List<Requirement> expressions, List<Requirement> fields) 
         return allHold(fields, Map.of("metadata.name", node.name()));
     }
 
-    private static boolean allHold(List<Requirement> requirements, Map<String, String> labels) {
-        for (Requirement requirement : requirements) {
+    private static boolean allHold(List<SelectorRequirement> requirements, Map<String, String> labels) {
+        for (SelectorRequirement requirement : requirements) {
             if (!requirement.matches(labels)) {
                 return false;
             }

@@ -12,15 +12,15 @@ import java.util.Map;
  * @param schedulerName the scheduler that must place it
  */
 public record PodInfo(
-        PodName name,
+        PodId name,
         Map<String, String> labels,
         @Nullable String owner,
         int priority,
         boolean mayPreempt,
         String schedulerName,
-        PodDemand demand,
-        PlacementRules rules,
-        PodStage stage) {
+        PodResourceDemand demand,
+        SchedulingConstraints rules,
+        PodSchedulingState stage) {
 
     public PodInfo {
         labels = Map.copyOf(labels);
@@ -41,7 +41,7 @@ public record PodInfo(
     /** The same Pod as it will be once its binding has reached us. */
     public PodInfo boundTo(String nodeName) {
         var bound =
-                new PodStage(
+                new PodSchedulingState(
                         nodeName,
                         stage.terminating(),
                         stage.finished(),
@@ -52,7 +52,7 @@ public record PodInfo(
     }
 
     /** The same Pod with other rules. */
-    public PodInfo with(PlacementRules other) {
+    public PodInfo with(SchedulingConstraints other) {
         return new PodInfo(
                 name, labels, owner, priority, mayPreempt, schedulerName, demand, other, stage);
     }

@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Score;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.Resources;
@@ -12,7 +12,7 @@ import java.util.List;
  * Prefers Nodes whose CPU and memory would be used alike, so that neither runs out while the other
  * lies idle. Of two shares the standard deviation is half their distance.
  */
-public final class BalancedAllocation implements Score {
+public final class BalancedAllocation implements ScorePlugin {
 
     @Override
     public String name() {
@@ -26,13 +26,13 @@ public final class BalancedAllocation implements Score {
 
     /** Pods that ask for nothing balance nothing. */
     @Override
-    public boolean concerns(PodInfo pod, Snapshot cluster) {
+    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
         Resources asked = pod.demand().requests();
         return asked.cpuMillis() > 0 || asked.memoryBytes() > 0;
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, Snapshot cluster) {
+    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         Resources asked = pod.demand().requests();
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {

@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.device.DeviceDemand;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.device.DeviceLookup;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.device.DeviceRequirements;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.PodInfo;
@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.Set;
 
 /** Wants a Node where the Pod's ResourceClaims have their devices, or can get them. */
-public final class DynamicResources implements Filter {
+public final class DynamicResources implements FilterPlugin {
 
-    private static final Verdict ELSEWHERE = Verdict.unresolvable(DeviceDemand.ELSEWHERE);
+    private static final FilterResult ELSEWHERE = FilterResult.unresolvable(DeviceRequirements.ELSEWHERE);
 
     private final DeviceLookup devices;
 
@@ -31,14 +31,14 @@ public final class DynamicResources implements Filter {
     }
 
     @Override
-    public @Nullable NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         if (pod.rules().devices().isEmpty()) {
             return null;
         }
         var demand = devices.of(pod);
         return demand.refusal() == null
                 ? node -> fits(demand, node.description())
-                : new NodeCheck.Hopeless(demand.refusal());
+                : new NodePredicate.RejectAll(demand.refusal());
     }
 
     /** Devices go with claims, which outlive the Pods that preemption would end. */
@@ -47,12 +47,12 @@ public final class DynamicResources implements Filter {
         return false;
     }
 
-    private static Verdict fits(DeviceDemand demand, NodeDescription node) {
+    private static FilterResult fits(DeviceRequirements demand, NodeDescription node) {
         if (!demand.reachableFrom(node)) {
             return ELSEWHERE;
         }
         var lack = demand.lack().apply(node);
-        return lack == null ? Verdict.FEASIBLE : Verdict.unresolvable(lack);
+        return lack == null ? FilterResult.FEASIBLE : FilterResult.unresolvable(lack);
     }
 
     @Override

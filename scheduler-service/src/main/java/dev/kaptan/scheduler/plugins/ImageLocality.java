@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Score;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 
@@ -12,7 +12,7 @@ import java.util.Map;
  * Prefers Nodes that have the Pod's images, the larger the better. An image counts by the share of
  * Nodes that have it, so that a Pod with a rare image does not crowd the one Node which has it.
  */
-public final class ImageLocality implements Score {
+public final class ImageLocality implements ScorePlugin {
 
     private static final long MEBIBYTE = 1L << 20;
     private static final long WORTH_NOTHING = 23 * MEBIBYTE;
@@ -29,7 +29,7 @@ public final class ImageLocality implements Score {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, Snapshot cluster) {
+    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
         for (String image : pod.demand().images()) {
             if (cluster.nodesByImage().containsKey(normalized(image))) {
                 return true;
@@ -39,7 +39,7 @@ public final class ImageLocality implements Score {
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, Snapshot cluster) {
+    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         List<String> images =
                 pod.demand().images().stream().map(ImageLocality::normalized).toList();
         long[] scores = new long[feasible.size()];
@@ -49,7 +49,7 @@ public final class ImageLocality implements Score {
         return scores;
     }
 
-    private static long score(List<String> images, NodeInfo node, Snapshot cluster) {
+    private static long score(List<String> images, NodeInfo node, ClusterSnapshot cluster) {
         Map<String, Long> there = node.description().images();
         long worth = 0;
         for (String image : images) {

@@ -1,15 +1,15 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.NodeTable;
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.cache.NodeTable;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
+import dev.kaptan.scheduler.model.AffinityTerm;
 import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.Neighbours;
 import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.PodAffinityTerms;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.PodTerm;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,14 +19,14 @@ import java.util.Map;
 import java.util.Set;
 
 /** Keeps Pods near those they must be near, and apart from those either side must not be near. */
-public final class InterPodAffinity implements Filter {
+public final class InterPodAffinity implements FilterPlugin {
 
-    private static final Verdict NOT_NEAR =
-            Verdict.unresolvable("node(s) didn't match pod affinity rules");
-    private static final Verdict NOT_APART =
-            Verdict.rejected("node(s) didn't match pod anti-affinity rules");
-    private static final Verdict UNWELCOME =
-            Verdict.rejected("node(s) didn't satisfy existing pods anti-affinity rules");
+    private static final FilterResult NOT_NEAR =
+            FilterResult.unresolvable("node(s) didn't match pod affinity rules");
+    private static final FilterResult NOT_APART =
+            FilterResult.rejected("node(s) didn't match pod anti-affinity rules");
+    private static final FilterResult UNWELCOME =
+            FilterResult.rejected("node(s) didn't satisfy existing pods anti-affinity rules");
 
     @Override
     public String name() {
@@ -34,14 +34,14 @@ public final class InterPodAffinity implements Filter {
     }
 
     @Override
-    public @Nullable NodeCheck prepare(PodInfo pod, Snapshot cluster) {
-        Neighbours wishes = pod.rules().neighbours();
-        Places unwelcome = unwelcome(pod, cluster);
+    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+        PodAffinityTerms wishes = pod.rules().neighbours();
+        TopologyScores unwelcome = unwelcome(pod, cluster);
         if (wishes.near().isEmpty() && wishes.apart().isEmpty() && unwelcome.isEmpty()) {
             return null;
         }
-        Places near = new Places();
-        Places apart = new Places();
+        TopologyScores near = new TopologyScores();
+        TopologyScores apart = new TopologyScores();
         collect(wishes, cluster, near, apart);
         boolean mayBeFirst = near.isEmpty() && matchesAll(wishes.near(), pod, cluster);
         return node -> {
@@ -51,15 +51,15 @@ public final class InterPodAffinity implements Filter {
             if (!isApart(wishes.apart(), apart, node)) {
                 return NOT_APART;
             }
-            return unwelcome.of(node.description()) > 0 ? UNWELCOME : Verdict.FEASIBLE;
+            return unwelcome.of(node.description()) > 0 ? UNWELCOME : FilterResult.FEASIBLE;
         };
     }
 
     /** Places with a Pod that must not be near this one. */
-    private static Places unwelcome(PodInfo pod, Snapshot cluster) {
-        var unwelcome = new Places();
-        for (Snapshot.Resident resident : cluster.residents()) {
-            for (PodTerm term : resident.pod().rules().neighbours().apart()) {
+    private static TopologyScores unwelcome(PodInfo pod, ClusterSnapshot cluster) {
+        var unwelcome = new TopologyScores();
+        for (ClusterSnapshot.PodOnNode resident : cluster.residents()) {
+            for (AffinityTerm term : resident.pod().rules().neighbours().apart()) {
                 if (term.matches(pod, cluster.namespaceLabels())) {
                     unwelcome.add(term.topologyKey(), resident.node(), 1);
                 }
@@ -68,7 +68,7 @@ public final class InterPodAffinity implements Filter {
         return unwelcome;
     }
 
-    private static void collect(Neighbours wishes, Snapshot cluster, Places near, Places apart) {
+    private static void collect(PodAffinityTerms wishes, ClusterSnapshot cluster, TopologyScores near, TopologyScores apart) {
         if (wishes.near().isEmpty() && wishes.apart().isEmpty()) {
             return;
         }
@@ -82,18 +82,18 @@ public final class InterPodAffinity implements Filter {
     }
 
     private static void collect(
-            Neighbours wishes,
+            PodAffinityTerms wishes,
             Map<String, Map<String, String>> namespaceLabels,
             NodeInfo node,
             PodInfo other,
-            Places near,
-            Places apart) {
+            TopologyScores near,
+            TopologyScores apart) {
         boolean wanted =
                 wishes.near().stream().allMatch(term -> term.matches(other, namespaceLabels));
         if (wanted) {
             wishes.near().forEach(term -> near.add(term.topologyKey(), node.description(), 1));
         }
-        for (PodTerm term : wishes.apart()) {
+        for (AffinityTerm term : wishes.apart()) {
             if (term.matches(other, namespaceLabels)) {
                 apart.add(term.topologyKey(), node.description(), 1);
             }
@@ -102,8 +102,8 @@ public final class InterPodAffinity implements Filter {
 
     /** The first Pod of a group that wants to stand together cannot wait for itself. */
     private static boolean isNear(
-            List<PodTerm> terms, Places near, boolean mayBeFirst, NodeInfo node) {
-        for (PodTerm term : terms) {
+            List<AffinityTerm> terms, TopologyScores near, boolean mayBeFirst, NodeInfo node) {
+        for (AffinityTerm term : terms) {
             boolean hasKey = node.description().labels().containsKey(term.topologyKey());
             boolean hasMatch = near.of(term.topologyKey(), node.description()) > 0;
             if (!hasKey || (!hasMatch && !mayBeFirst)) {
@@ -113,8 +113,8 @@ public final class InterPodAffinity implements Filter {
         return true;
     }
 
-    private static boolean isApart(List<PodTerm> terms, Places apart, NodeInfo node) {
-        for (PodTerm term : terms) {
+    private static boolean isApart(List<AffinityTerm> terms, TopologyScores apart, NodeInfo node) {
+        for (AffinityTerm term : terms) {
             if (apart.of(term.topologyKey(), node.description()) > 0) {
                 return false;
             }
@@ -122,7 +122,7 @@ public final class InterPodAffinity implements Filter {
         return true;
     }
 
-    private static boolean matchesAll(List<PodTerm> terms, PodInfo pod, Snapshot cluster) {
+    private static boolean matchesAll(List<AffinityTerm> terms, PodInfo pod, ClusterSnapshot cluster) {
         return terms.stream().allMatch(term -> term.matches(pod, cluster.namespaceLabels()));
     }
 

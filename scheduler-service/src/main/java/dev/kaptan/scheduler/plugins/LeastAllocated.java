@@ -1,16 +1,16 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Score;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodDemand;
 import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.Resources;
 
 import java.util.List;
 
 /** Prefers Nodes with the largest share of CPU and memory left. */
-public final class LeastAllocated implements Score {
+public final class LeastAllocated implements ScorePlugin {
 
     @Override
     public String name() {
@@ -23,12 +23,12 @@ public final class LeastAllocated implements Score {
     }
 
     @Override
-    public boolean concerns(PodInfo pod, Snapshot cluster) {
+    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
         return true;
     }
 
     @Override
-    public long[] rate(PodInfo pod, List<NodeInfo> feasible, Snapshot cluster) {
+    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {
             scores[i] = score(pod.demand(), feasible.get(i));
@@ -36,7 +36,7 @@ public final class LeastAllocated implements Score {
         return scores;
     }
 
-    static long score(PodDemand demand, NodeInfo node) {
+    static long score(PodResourceDemand demand, NodeInfo node) {
         Resources total = node.description().allocatable();
         long cpu = left(node.scoredCpuMillis() + demand.scoredCpuMillis(), total.cpuMillis());
         long memory =

@@ -1,15 +1,15 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.NodeTerm;
-import dev.kaptan.scheduler.model.PlacementRules;
 import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.SchedulingConstraints;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Set;
 
 /** Wants every label of the node selector, and one of the required node affinity terms. */
-public final class NodeAffinity implements Filter {
+public final class NodeAffinity implements FilterPlugin {
 
-    private static final Verdict REJECTED =
-            Verdict.unresolvable("node(s) didn't match Pod's node affinity/selector");
+    private static final FilterResult REJECTED =
+            FilterResult.unresolvable("node(s) didn't match Pod's node affinity/selector");
 
     /** What upstream says of Nodes that a Pod leaves out by their names, as those of DaemonSets. */
-    private static final Verdict NOT_NAMED =
-            Verdict.unresolvable("node(s) didn't satisfy plugin(s) [NodeAffinity]");
+    private static final FilterResult NOT_NAMED =
+            FilterResult.unresolvable("node(s) didn't satisfy plugin(s) [NodeAffinity]");
 
     @Override
     public String name() {
@@ -33,20 +33,20 @@ public final class NodeAffinity implements Filter {
     }
 
     @Override
-    public @Nullable NodeCheck prepare(PodInfo pod, Snapshot cluster) {
-        PlacementRules rules = pod.rules();
+    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+        SchedulingConstraints rules = pod.rules();
         return rules.nodeSelector().isEmpty() && rules.requiredTerms() == null
                 ? null
                 : node -> fits(pod, node);
     }
 
-    static Verdict fits(PodInfo pod, NodeInfo node) {
-        PlacementRules rules = pod.rules();
+    static FilterResult fits(PodInfo pod, NodeInfo node) {
+        SchedulingConstraints rules = pod.rules();
         boolean matches =
                 selects(rules.nodeSelector(), node.description())
                         && oneMatches(rules.requiredTerms(), node.description());
         if (matches) {
-            return Verdict.FEASIBLE;
+            return FilterResult.FEASIBLE;
         }
         return isNamed(rules.requiredTerms(), node.description()) ? REJECTED : NOT_NAMED;
     }

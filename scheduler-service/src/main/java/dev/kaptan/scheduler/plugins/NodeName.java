@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.Set;
 
 /** Holds a Pod that names its Node to that Node. */
-public final class NodeName implements Filter {
+public final class NodeName implements FilterPlugin {
 
-    private static final Verdict REJECTED =
-            Verdict.unresolvable("node(s) didn't match the requested node name");
+    private static final FilterResult REJECTED =
+            FilterResult.unresolvable("node(s) didn't match the requested node name");
 
     @Override
     public String name() {
@@ -24,12 +24,12 @@ public final class NodeName implements Filter {
     }
 
     @Override
-    public @Nullable NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         return pod.stage().nodeName() == null ? null : node -> fits(pod, node);
     }
 
-    static Verdict fits(PodInfo pod, NodeInfo node) {
-        return node.name().equals(pod.stage().nodeName()) ? Verdict.FEASIBLE : REJECTED;
+    static FilterResult fits(PodInfo pod, NodeInfo node) {
+        return node.name().equals(pod.stage().nodeName()) ? FilterResult.FEASIBLE : REJECTED;
     }
 
     @Override

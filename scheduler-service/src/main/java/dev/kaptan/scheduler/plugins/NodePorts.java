@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.HostPort;
 import dev.kaptan.scheduler.model.NodeInfo;
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.Set;
 
 /** Gives a host port to one Pod only. */
-public final class NodePorts implements Filter {
+public final class NodePorts implements FilterPlugin {
 
-    private static final Verdict REJECTED =
-            Verdict.rejected("node(s) didn't have free ports for the requested pod ports");
+    private static final FilterResult REJECTED =
+            FilterResult.rejected("node(s) didn't have free ports for the requested pod ports");
 
     @Override
     public String name() {
@@ -25,11 +25,11 @@ public final class NodePorts implements Filter {
     }
 
     @Override
-    public @Nullable NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         return pod.demand().hostPorts().isEmpty() ? null : node -> fits(pod, node);
     }
 
-    static Verdict fits(PodInfo pod, NodeInfo node) {
+    static FilterResult fits(PodInfo pod, NodeInfo node) {
         for (HostPort wanted : pod.demand().hostPorts()) {
             for (HostPort taken : node.hostPorts()) {
                 if (wanted.conflictsWith(taken)) {
@@ -37,7 +37,7 @@ public final class NodePorts implements Filter {
                 }
             }
         }
-        return Verdict.FEASIBLE;
+        return FilterResult.FEASIBLE;
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
@@ -15,7 +15,7 @@ import java.util.Set;
  * Keeps Pods off Nodes that are not ready, as the taints do that the node lifecycle controller puts
  * there for it a moment later; the same tolerations help against both.
  */
-public final class NodeReady implements Filter {
+public final class NodeReady implements FilterPlugin {
 
     private static final Taint NOT_READY =
             new Taint("node.kubernetes.io/not-ready", "", Taint.NO_SCHEDULE);
@@ -28,20 +28,20 @@ public final class NodeReady implements Filter {
     }
 
     @Override
-    public NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+    public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         return node -> fits(pod, node);
     }
 
-    static Verdict fits(PodInfo pod, NodeInfo node) {
+    static FilterResult fits(PodInfo pod, NodeInfo node) {
         return switch (node.description().readiness()) {
-            case READY -> Verdict.FEASIBLE;
+            case READY -> FilterResult.FEASIBLE;
             case NOT_READY -> judge(pod, NOT_READY);
             case UNKNOWN -> judge(pod, UNREACHABLE);
         };
     }
 
-    private static Verdict judge(PodInfo pod, Taint taint) {
-        return pod.rules().tolerates(taint) ? Verdict.FEASIBLE : TaintToleration.rejection(taint);
+    private static FilterResult judge(PodInfo pod, Taint taint) {
+        return pod.rules().tolerates(taint) ? FilterResult.FEASIBLE : TaintToleration.rejection(taint);
     }
 
     @Override

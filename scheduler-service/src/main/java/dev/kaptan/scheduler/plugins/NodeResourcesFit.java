@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Rejects Nodes without enough free resources, and names every resource that is short. */
-public final class NodeResourcesFit implements Filter {
+public final class NodeResourcesFit implements FilterPlugin {
     private final Set<String> ignored;
 
     public NodeResourcesFit() {
@@ -36,7 +36,7 @@ public final class NodeResourcesFit implements Filter {
     }
 
     @Override
-    public NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+    public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         Resources asked = counted(pod.demand().requests());
         return node -> fits(asked, node);
     }
@@ -55,12 +55,12 @@ public final class NodeResourcesFit implements Filter {
         return ignored.contains(name) || ignored.contains(name.substring(0, name.indexOf('/') + 1));
     }
 
-    static Verdict fits(PodInfo pod, NodeInfo node) {
+    static FilterResult fits(PodInfo pod, NodeInfo node) {
         return fits(pod.demand().requests(), node);
     }
 
-    private static Verdict fits(Resources asked, NodeInfo node) {
-        return hasRoom(asked, node) ? Verdict.FEASIBLE : explain(asked, node);
+    private static FilterResult fits(Resources asked, NodeInfo node) {
+        return hasRoom(asked, node) ? FilterResult.FEASIBLE : explain(asked, node);
     }
 
     private static boolean hasRoom(Resources asked, NodeInfo node) {
@@ -85,7 +85,7 @@ public final class NodeResourcesFit implements Filter {
                 .toList();
     }
 
-    private static Verdict explain(Resources asked, NodeInfo node) {
+    private static FilterResult explain(Resources asked, NodeInfo node) {
         Resources total = node.description().allocatable();
         Resources taken = node.requested();
         var reasons = new ArrayList<String>();
@@ -102,7 +102,7 @@ public final class NodeResourcesFit implements Filter {
             reasons.add("Insufficient ephemeral-storage");
         }
         shortExtended(asked, taken, total).forEach(name -> reasons.add("Insufficient " + name));
-        return new Verdict.Rejected(reasons, fitsAlone(asked, node));
+        return new FilterResult.Rejected(reasons, fitsAlone(asked, node));
     }
 
     private static boolean fitsAlone(Resources asked, NodeInfo node) {

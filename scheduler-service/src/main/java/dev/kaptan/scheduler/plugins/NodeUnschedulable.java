@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.Set;
 
 /** Keeps Pods off cordoned Nodes, unless they tolerate the taint that cordoning stands for. */
-public final class NodeUnschedulable implements Filter {
+public final class NodeUnschedulable implements FilterPlugin {
 
     private static final Taint CORDONED =
             new Taint("node.kubernetes.io/unschedulable", "", Taint.NO_SCHEDULE);
-    private static final Verdict REJECTED = Verdict.unresolvable("node(s) were unschedulable");
+    private static final FilterResult REJECTED = FilterResult.unresolvable("node(s) were unschedulable");
 
     @Override
     public String name() {
@@ -26,12 +26,12 @@ public final class NodeUnschedulable implements Filter {
     }
 
     @Override
-    public @Nullable NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         return pod.rules().tolerates(CORDONED) ? null : NodeUnschedulable::fits;
     }
 
-    static Verdict fits(NodeInfo node) {
-        return node.description().unschedulable() ? REJECTED : Verdict.FEASIBLE;
+    static FilterResult fits(NodeInfo node) {
+        return node.description().unschedulable() ? REJECTED : FilterResult.FEASIBLE;
     }
 
     @Override

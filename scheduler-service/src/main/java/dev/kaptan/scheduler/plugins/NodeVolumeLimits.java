@@ -1,14 +1,14 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.volume.DriverLimits;
-import dev.kaptan.scheduler.volume.DriverVolume;
+import dev.kaptan.scheduler.volume.CsiVolumeId;
+import dev.kaptan.scheduler.volume.CsiVolumeLimits;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +16,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Gives a Node no more volumes of a CSI driver than the driver can attach to it. */
-public final class NodeVolumeLimits implements Filter {
+public final class NodeVolumeLimits implements FilterPlugin {
 
-    private static final Verdict FULL = Verdict.rejected("node(s) exceed max volume count");
+    private static final FilterResult FULL = FilterResult.rejected("node(s) exceed max volume count");
 
-    private final DriverLimits limits;
+    private final CsiVolumeLimits limits;
 
-    public NodeVolumeLimits(DriverLimits limits) {
+    public NodeVolumeLimits(CsiVolumeLimits limits) {
         this.limits = limits;
     }
 
@@ -32,15 +32,15 @@ public final class NodeVolumeLimits implements Filter {
     }
 
     @Override
-    public @Nullable NodeCheck prepare(PodInfo pod, Snapshot cluster) {
-        var wanted = pod.rules().claims().isEmpty() ? Set.<DriverVolume>of() : limits.of(pod);
+    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+        var wanted = pod.rules().claims().isEmpty() ? Set.<CsiVolumeId>of() : limits.of(pod);
         return wanted.isEmpty() ? null : node -> fits(wanted, node);
     }
 
-    private Verdict fits(Set<DriverVolume> wanted, NodeInfo node) {
+    private FilterResult fits(Set<CsiVolumeId> wanted, NodeInfo node) {
         var room = limits.on(node.name());
         if (wanted.stream().noneMatch(volume -> room.containsKey(volume.driver()))) {
-            return Verdict.FEASIBLE;
+            return FilterResult.FEASIBLE;
         }
         var present = new HashSet<>(limits.attachedTo(node.name()));
         node.pods().stream()
@@ -50,15 +50,15 @@ public final class NodeVolumeLimits implements Filter {
         more.removeAll(present);
         boolean fits =
                 more.stream()
-                        .map(DriverVolume::driver)
+                        .map(CsiVolumeId::driver)
                         .distinct()
                         .allMatch(driver ->
                                 count(driver, present) + count(driver, more)
                                         <= room.getOrDefault(driver, Integer.MAX_VALUE));
-        return fits ? Verdict.FEASIBLE : FULL;
+        return fits ? FilterResult.FEASIBLE : FULL;
     }
 
-    private static long count(String driver, Set<DriverVolume> volumes) {
+    private static long count(String driver, Set<CsiVolumeId> volumes) {
         return volumes.stream().filter(volume -> volume.driver().equals(driver)).count();
     }
 

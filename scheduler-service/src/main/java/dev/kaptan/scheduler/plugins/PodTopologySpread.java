@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Set;
 
 /** Keeps the skew of required topology spread constraints ({@code DoNotSchedule}). */
-public final class PodTopologySpread implements Filter {
+public final class PodTopologySpread implements FilterPlugin {
 
     private static final String MISMATCH = "node(s) didn't match pod topology spread constraints";
-    private static final Verdict TOO_SKEWED = Verdict.rejected(MISMATCH);
-    private static final Verdict NO_LABEL =
-            Verdict.unresolvable(MISMATCH + " (missing required label)");
+    private static final FilterResult TOO_SKEWED = FilterResult.rejected(MISMATCH);
+    private static final FilterResult NO_LABEL =
+            FilterResult.unresolvable(MISMATCH + " (missing required label)");
 
     @Override
     public String name() {
@@ -29,7 +29,7 @@ public final class PodTopologySpread implements Filter {
     }
 
     @Override
-    public @Nullable NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         List<SpreadConstraint> required =
                 pod.rules().neighbours().spread().stream()
                         .filter(SpreadConstraint::required)
@@ -37,12 +37,12 @@ public final class PodTopologySpread implements Filter {
         if (required.isEmpty()) {
             return null;
         }
-        var limits = required.stream().map(one -> Limit.of(one, required, pod, cluster)).toList();
+        var limits = required.stream().map(one -> DomainLimit.of(one, required, pod, cluster)).toList();
         return node -> fits(limits, node);
     }
 
-    static Verdict fits(List<Limit> limits, NodeInfo node) {
-        for (Limit limit : limits) {
+    static FilterResult fits(List<DomainLimit> limits, NodeInfo node) {
+        for (DomainLimit limit : limits) {
             SpreadConstraint constraint = limit.counts().constraint();
             @Nullable String place = node.description().labels().get(constraint.topologyKey());
             if (place == null) {
@@ -52,7 +52,7 @@ public final class PodTopologySpread implements Filter {
                 return TOO_SKEWED;
             }
         }
-        return Verdict.FEASIBLE;
+        return FilterResult.FEASIBLE;
     }
 
     @Override
@@ -67,16 +67,16 @@ public final class PodTopologySpread implements Filter {
     /**
      * @param most how many selected Pods a place may hold before this one joins it
      */
-    record Limit(SpreadCounts counts, long most) {
+    record DomainLimit(TopologySpreadCounts counts, long most) {
 
-        static Limit of(
+        static DomainLimit of(
                 SpreadConstraint constraint,
                 List<SpreadConstraint> all,
                 PodInfo pod,
-                Snapshot cluster) {
-            var counts = SpreadCounts.of(constraint, all, pod, cluster);
+                ClusterSnapshot cluster) {
+            var counts = TopologySpreadCounts.of(constraint, all, pod, cluster);
             int self = constraint.pods().matches(pod.labels()) ? 1 : 0;
-            return new Limit(counts, (long) counts.least() + constraint.maxSkew() - self);
+            return new DomainLimit(counts, (long) counts.least() + constraint.maxSkew() - self);
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.scheduler.device.DeviceLookup;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.Score;
-import dev.kaptan.scheduler.volume.DriverLimits;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.ScorePlugin;
+import dev.kaptan.scheduler.volume.CsiVolumeLimits;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 
 import java.util.List;
@@ -14,22 +14,22 @@ public final class StandardPlugins {
     private StandardPlugins() {}
 
     /** For a cluster without claims. */
-    public static List<Filter> filters() {
+    public static List<FilterPlugin> filters() {
         return filters(VolumeLookup.NONE);
     }
 
     /** For a cluster without CSI drivers. */
-    public static List<Filter> filters(VolumeLookup volumes) {
-        return filters(volumes, DriverLimits.NONE);
+    public static List<FilterPlugin> filters(VolumeLookup volumes) {
+        return filters(volumes, CsiVolumeLimits.NONE);
     }
 
     /** For a cluster without ResourceClaims. */
-    public static List<Filter> filters(VolumeLookup volumes, DriverLimits limits) {
+    public static List<FilterPlugin> filters(VolumeLookup volumes, CsiVolumeLimits limits) {
         return filters(volumes, limits, DeviceLookup.NONE);
     }
 
-    public static List<Filter> filters(
-            VolumeLookup volumes, DriverLimits limits, DeviceLookup devices) {
+    public static List<FilterPlugin> filters(
+            VolumeLookup volumes, CsiVolumeLimits limits, DeviceLookup devices) {
         return List.of(
                 new NodeUnschedulable(),
                 new NodeName(),
@@ -46,13 +46,13 @@ public final class StandardPlugins {
                 new DynamicResources(devices));
     }
 
-    public static List<Score> scores() {
+    public static List<ScorePlugin> scores() {
         return List.of(
-                new PreferUntainted(),
-                new PreferredNodeAffinity(),
-                new OwnerSpread(),
-                new PreferredSpread(),
-                new PreferredNeighbours(),
+                new TaintTolerationScore(),
+                new NodeAffinityScore(),
+                new DefaultTopologySpreadScore(),
+                new PodTopologySpreadScore(),
+                new InterPodAffinityScore(),
                 new LeastAllocated(),
                 new BalancedAllocation(),
                 new ImageLocality());

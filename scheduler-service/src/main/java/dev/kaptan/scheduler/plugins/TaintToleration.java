@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
@@ -12,7 +12,7 @@ import dev.kaptan.scheduler.model.Taint;
 import java.util.Set;
 
 /** Keeps Pods off Nodes with NoSchedule and NoExecute taints that they do not tolerate. */
-public final class TaintToleration implements Filter {
+public final class TaintToleration implements FilterPlugin {
 
     @Override
     public String name() {
@@ -20,22 +20,22 @@ public final class TaintToleration implements Filter {
     }
 
     @Override
-    public NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+    public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         return node -> fits(pod, node);
     }
 
-    static Verdict fits(PodInfo pod, NodeInfo node) {
+    static FilterResult fits(PodInfo pod, NodeInfo node) {
         for (Taint taint : node.description().taints()) {
             if (taint.keepsNewPodsAway() && !pod.rules().tolerates(taint)) {
                 return rejection(taint);
             }
         }
-        return Verdict.FEASIBLE;
+        return FilterResult.FEASIBLE;
     }
 
     /** Names the taint, which upstream did until 1.34 and users act upon. */
-    static Verdict rejection(Taint taint) {
-        return Verdict.unresolvable(
+    static FilterResult rejection(Taint taint) {
+        return FilterResult.unresolvable(
                 "node(s) had untolerated taint {" + taint.key() + ": " + taint.value() + "}");
     }
 

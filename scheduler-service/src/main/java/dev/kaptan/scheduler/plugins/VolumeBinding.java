@@ -1,30 +1,30 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.volume.VolumeDemand;
 import dev.kaptan.scheduler.volume.VolumeLookup;
+import dev.kaptan.scheduler.volume.VolumeRequirements;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
 /** Wants a Node where the Pod's volumes are, or can be made. */
-public final class VolumeBinding implements Filter {
+public final class VolumeBinding implements FilterPlugin {
 
-    private static final Verdict ELSEWHERE =
-            Verdict.unresolvable("node(s) didn't match PersistentVolume's node affinity");
-    private static final Verdict NO_VOLUME =
-            Verdict.unresolvable("node(s) didn't find available persistent volumes to bind");
-    private static final Verdict NO_SPACE =
-            Verdict.unresolvable("node(s) did not have enough free storage");
-    private static final Verdict OTHER_ZONE =
-            Verdict.unresolvable("node(s) had no available volume zone");
+    private static final FilterResult ELSEWHERE =
+            FilterResult.unresolvable("node(s) didn't match PersistentVolume's node affinity");
+    private static final FilterResult NO_VOLUME =
+            FilterResult.unresolvable("node(s) didn't find available persistent volumes to bind");
+    private static final FilterResult NO_SPACE =
+            FilterResult.unresolvable("node(s) did not have enough free storage");
+    private static final FilterResult OTHER_ZONE =
+            FilterResult.unresolvable("node(s) had no available volume zone");
 
     private final VolumeLookup volumes;
 
@@ -38,17 +38,17 @@ public final class VolumeBinding implements Filter {
     }
 
     @Override
-    public @Nullable NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         if (pod.rules().claims().isEmpty()) {
             return null;
         }
         var demand = volumes.of(pod);
         return demand.refusal() == null
                 ? node -> fits(demand, node.description())
-                : new NodeCheck.Hopeless(demand.refusal());
+                : new NodePredicate.RejectAll(demand.refusal());
     }
 
-    private static Verdict fits(VolumeDemand demand, NodeDescription node) {
+    private static FilterResult fits(VolumeRequirements demand, NodeDescription node) {
         if (!demand.reachableFrom(node)) {
             return ELSEWHERE;
         }
@@ -56,10 +56,10 @@ public final class VolumeBinding implements Filter {
         if (choices == null) {
             return NO_VOLUME;
         }
-        if (!VolumeDemand.hasRoom(choices, node)) {
+        if (!VolumeRequirements.hasRoom(choices, node)) {
             return NO_SPACE;
         }
-        return demand.inZoneOf(node) ? Verdict.FEASIBLE : OTHER_ZONE;
+        return demand.inZoneOf(node) ? FilterResult.FEASIBLE : OTHER_ZONE;
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cluster.NodeTable;
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.cache.NodeTable;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.volume.VolumeLookup;
@@ -17,10 +17,10 @@ import java.util.Set;
  * Gives a claim with {@code ReadWriteOncePod} to one Pod at a time. Only Pods with such a claim
  * cost a look at all others.
  */
-public final class VolumeRestrictions implements Filter {
+public final class VolumeRestrictions implements FilterPlugin {
 
-    private static final Verdict TAKEN =
-            Verdict.rejected(
+    private static final FilterResult TAKEN =
+            FilterResult.rejected(
                     "node has pod using PersistentVolumeClaim with the same name and"
                             + " ReadWriteOncePod access mode");
 
@@ -36,7 +36,7 @@ public final class VolumeRestrictions implements Filter {
     }
 
     @Override
-    public @Nullable NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         if (pod.rules().claims().isEmpty()) {
             return null;
         }

@@ -1,39 +1,39 @@
 package dev.kaptan.scheduler.process;
 
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.client.election.LeaderElector;
-import dev.kaptan.client.election.LeaseAccess;
+import dev.kaptan.client.election.LeaseClient;
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.trace.PodTrace;
+import dev.kaptan.client.trace.PodTracer;
+import dev.kaptan.scheduler.api.ApiBinder;
+import dev.kaptan.scheduler.api.ApiDeviceBinder;
+import dev.kaptan.scheduler.api.ApiEvictor;
+import dev.kaptan.scheduler.api.ApiReporter;
+import dev.kaptan.scheduler.api.ApiVolumeBinder;
+import dev.kaptan.scheduler.api.ExtenderBinder;
+import dev.kaptan.scheduler.api.ExtenderClient;
+import dev.kaptan.scheduler.api.HttpExtender;
+import dev.kaptan.scheduler.api.InformerBindings;
+import dev.kaptan.scheduler.api.InformerDefaultSelectorLookup;
+import dev.kaptan.scheduler.api.InformerDisruptionBudgetLookup;
+import dev.kaptan.scheduler.api.ResourceClaimWriter;
+import dev.kaptan.scheduler.api.TracedBinder;
 import dev.kaptan.scheduler.config.ExtenderSettings;
-import dev.kaptan.scheduler.device.MirroredDevices;
-import dev.kaptan.scheduler.framework.SiblingLookup;
+import dev.kaptan.scheduler.device.InformerDeviceLookup;
+import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
+import dev.kaptan.scheduler.loop.ApiExecutor;
 import dev.kaptan.scheduler.loop.Binder;
-import dev.kaptan.scheduler.loop.Ports;
 import dev.kaptan.scheduler.loop.Scheduler;
 import dev.kaptan.scheduler.loop.SchedulerMetrics;
-import dev.kaptan.scheduler.loop.Threads;
+import dev.kaptan.scheduler.loop.SchedulerPorts;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.queue.BackOff;
+import dev.kaptan.scheduler.queue.PodBackoff;
 import dev.kaptan.scheduler.reader.NodeReader;
-import dev.kaptan.scheduler.volume.MirroredLimits;
-import dev.kaptan.scheduler.volume.MirroredVolumes;
-import dev.kaptan.scheduler.wire.ApiBinder;
-import dev.kaptan.scheduler.wire.ApiDevices;
-import dev.kaptan.scheduler.wire.ApiEvictor;
-import dev.kaptan.scheduler.wire.ApiReporter;
-import dev.kaptan.scheduler.wire.ApiVolumes;
-import dev.kaptan.scheduler.wire.ClaimRequests;
-import dev.kaptan.scheduler.wire.ExtenderBinder;
-import dev.kaptan.scheduler.wire.ExtenderCalls;
-import dev.kaptan.scheduler.wire.Feed;
-import dev.kaptan.scheduler.wire.HttpExtender;
-import dev.kaptan.scheduler.wire.MirroredBudgets;
-import dev.kaptan.scheduler.wire.MirroredSiblings;
-import dev.kaptan.scheduler.wire.TracedBinder;
-import dev.kaptan.service.SteadyClock;
-import dev.kaptan.service.concurrent.WaitingThreads;
+import dev.kaptan.scheduler.volume.InformerCsiVolumeLimits;
+import dev.kaptan.scheduler.volume.InformerVolumeLookup;
+import dev.kaptan.service.MonotonicClock;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -58,9 +58,9 @@ public final class SchedulerProcess implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
 
-    private final Informers informers;
+    private final SharedInformers informers;
     private final Scheduler scheduler;
-    private final ExecutorService bindings = WaitingThreads.perTask("scheduler-binding");
+    private final ExecutorService bindings = BlockingIoThreads.perTask("scheduler-binding");
     private final @Nullable Runnable election;
     private @Nullable Thread candidate;
     private @Nullable Thread loop;
@@ -75,50 +75,50 @@ public final class SchedulerProcess implements AutoCloseable {
             SchedulerSettings settings,
             @Nullable LeaderElectionSettings election,
             KubernetesClient client,
-            Informers informers,
+            SharedInformers informers,
             EventRecorder events,
-            PodTrace trace,
+            PodTracer trace,
             MeterRegistry meters,
             InstantSource clock) {
         this.informers = informers;
         this.scheduler = scheduler(settings, client, events, trace, meters, clock);
         this.election = election == null ? null : elector(election, client, clock);
-        Feed.connect(informers, scheduler.intake());
+        InformerBindings.connect(informers, scheduler.intake());
     }
 
     private Scheduler scheduler(
             SchedulerSettings settings,
             KubernetesClient client,
             EventRecorder events,
-            PodTrace trace,
+            PodTracer trace,
             MeterRegistry meters,
             InstantSource clock) {
-        var volumes = new MirroredVolumes(informers);
-        var devices = new MirroredDevices(informers);
+        var volumes = new InformerVolumeLookup(informers);
+        var devices = new InformerDeviceLookup(informers);
         var config = settings.config();
         var extenders = extenders(config.extenders());
         // Four more mirrors, which most clusters do not need.
         var siblings =
-                config.listsDefaultSpreads() ? new MirroredSiblings(informers) : SiblingLookup.NONE;
+                config.listsDefaultSpreads() ? new InformerDefaultSelectorLookup(informers) : DefaultSelectorLookup.NONE;
         var profiles =
-                new Profiles(
+                new ProfileFactory(
                                 volumes,
-                                new MirroredLimits(informers),
+                                new InformerCsiVolumeLimits(informers),
                                 devices,
-                                new MirroredBudgets(informers),
+                                new InformerDisruptionBudgetLookup(informers),
                                 siblings,
                                 extenders)
                         .of(config);
         return new Scheduler(
                 profiles,
-                new BackOff(config.firstBackOff(), config.longestBackOff()),
-                new Ports(
+                new PodBackoff(config.firstBackOff(), config.longestBackOff()),
+                new SchedulerPorts(
                         new TracedBinder(binder(client, extenders), trace),
                         new ApiEvictor(client, events, clock),
                         new ApiReporter(client, events, clock),
-                        new ApiVolumes(client, volumes, this::node, clock),
-                        new ApiDevices(new ClaimRequests(client), devices, this::node)),
-                new Threads(bindings, settings.parallelBindings()),
+                        new ApiVolumeBinder(client, volumes, this::node, clock),
+                        new ApiDeviceBinder(new ResourceClaimWriter(client), devices, this::node)),
+                new ApiExecutor(bindings, settings.parallelBindings()),
                 new SchedulerMetrics(meters, clock, profiles.keySet().toArray(String[]::new)),
                 clock);
     }
@@ -127,7 +127,7 @@ public final class SchedulerProcess implements AutoCloseable {
         var pods = informers.of(Pod.class).store();
         var nodes = informers.of(Node.class).store();
         return settings.stream()
-                .map(each -> new HttpExtender(each, new ExtenderCalls(each), pods, nodes))
+                .map(each -> new HttpExtender(each, new ExtenderClient(each), pods, nodes))
                 .toList();
     }
 
@@ -147,17 +147,17 @@ public final class SchedulerProcess implements AutoCloseable {
             LeaderElectionSettings settings, KubernetesClient client, InstantSource clock) {
         return new LeaderElector(
                 settings,
-                LeaseAccess.over(client, settings.namespace(), settings.name()),
-                new Terms(),
+                LeaseClient.over(client, settings.namespace(), settings.name()),
+                new LeadershipListener(),
                 clock,
-                new SteadyClock(),
+                new MonotonicClock(),
                 Thread::sleep);
     }
 
     /** Starts the informers, and schedules as soon as it may; returns at once. */
     public synchronized void start() {
         informers.start();
-        candidate = WaitingThreads.builder().name("scheduler-candidate").start(this::stand);
+        candidate = BlockingIoThreads.builder().name("scheduler-candidate").start(this::stand);
     }
 
     private void stand() {
@@ -185,7 +185,7 @@ public final class SchedulerProcess implements AutoCloseable {
         loop = null;
     }
 
-    private final class Terms implements LeaderElector.Listener {
+    private final class LeadershipListener implements LeaderElector.Listener {
         @Override
         public void started() {
             lead();

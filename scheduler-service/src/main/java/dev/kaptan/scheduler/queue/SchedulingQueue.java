@@ -28,14 +28,14 @@ public final class SchedulingQueue {
     static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
 
     private final InstantSource clock;
-    private final BackOff backOff;
+    private final PodBackoff backOff;
     private final TreeSet<QueuedPod> active = new TreeSet<>(QueuedPod.BY_PRIORITY);
     private final TreeSet<QueuedPod> backingOff =
             new TreeSet<>(
                     Comparator.comparing(this::backOffEnd).thenComparingLong(QueuedPod::sequence));
-    private final Waiting unschedulable = new Waiting();
+    private final UnschedulablePods unschedulable = new UnschedulablePods();
     private final Map<String, QueuedPod> gated = new HashMap<>();
-    private final Map<String, InFlight> inFlight = new HashMap<>();
+    private final Map<String, InFlightPod> inFlight = new HashMap<>();
 
     /** The Pods in {@code active} and {@code backingOff}, by uid. */
     private final Map<String, QueuedPod> ready = new HashMap<>();
@@ -43,7 +43,7 @@ public final class SchedulingQueue {
     private final Map<ClusterEvent, Long> lastSeen = new EnumMap<>(ClusterEvent.class);
     private long sequence;
 
-    public SchedulingQueue(InstantSource clock, BackOff backOff) {
+    public SchedulingQueue(InstantSource clock, PodBackoff backOff) {
         this.clock = clock;
         this.backOff = backOff;
     }
@@ -51,7 +51,7 @@ public final class SchedulingQueue {
     /** A new Pod, or news of one that is here. */
     public void put(PodInfo pod) {
         String uid = pod.uid();
-        @Nullable InFlight flying = inFlight.get(uid);
+        @Nullable InFlightPod flying = inFlight.get(uid);
         @Nullable QueuedPod readyOne = ready.get(uid);
         @Nullable QueuedPod waitingOne = unschedulable.get(uid);
         if (flying != null) {
@@ -117,7 +117,7 @@ public final class SchedulingQueue {
         }
         ready.remove(first.pod().uid());
         QueuedPod attempted = first.attempted();
-        inFlight.put(first.pod().uid(), new InFlight(attempted, sequence));
+        inFlight.put(first.pod().uid(), new InFlightPod(attempted, sequence));
         return attempted;
     }
 
@@ -128,7 +128,7 @@ public final class SchedulingQueue {
 
     /** The Pod fits nowhere until one of these events happens. */
     public void unschedulable(String uid, Set<ClusterEvent> helpedBy) {
-        @Nullable InFlight flying = inFlight.remove(uid);
+        @Nullable InFlightPod flying = inFlight.remove(uid);
         if (flying == null) {
             return;
         }
@@ -142,7 +142,7 @@ public final class SchedulingQueue {
 
     /** The attempt failed for a reason of its own; the Pod is tried again after its back-off. */
     public void retry(String uid) {
-        @Nullable InFlight flying = inFlight.remove(uid);
+        @Nullable InFlightPod flying = inFlight.remove(uid);
         if (flying != null) {
             wake(flying.pod().movedAt(clock.instant(), ++sequence));
         }
@@ -217,15 +217,15 @@ public final class SchedulingQueue {
      * @param since events with a higher number happened after that
      * @param changed whether what it asks for has changed since
      */
-    private record InFlight(QueuedPod pod, long since, boolean changed) {
+    private record InFlightPod(QueuedPod pod, long since, boolean changed) {
 
-        InFlight(QueuedPod pod, long since) {
+        InFlightPod(QueuedPod pod, long since) {
             this(pod, since, false);
         }
 
-        InFlight carrying(PodInfo newer) {
+        InFlightPod carrying(PodInfo newer) {
             boolean changes = changed || !pod.pod().asksTheSameAs(newer);
-            return new InFlight(pod.carrying(newer), since, changes);
+            return new InFlightPod(pod.carrying(newer), since, changes);
         }
     }
 }

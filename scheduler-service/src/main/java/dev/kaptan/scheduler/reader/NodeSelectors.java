@@ -26,16 +26,16 @@ public final class NodeSelectors {
     public static @Nullable List<NodeTerm> terms(@Nullable NodeSelector selector) {
         return selector == null
                 ? null
-                : selector.getNodeSelectorTerms().stream().map(Affinities::term).toList();
+                : selector.getNodeSelectorTerms().stream().map(NodeAffinityReader::term).toList();
     }
 
     /** The terms of which a Node must match one; null for every Node. */
     public static @Nullable List<NodeTerm> required(@Nullable NodeAffinity affinity) {
-        return Affinities.required(affinity);
+        return NodeAffinityReader.required(affinity);
     }
 
     public static List<NodeTerm.Preferred> preferred(@Nullable NodeAffinity affinity) {
-        return Affinities.preferred(affinity);
+        return NodeAffinityReader.preferred(affinity);
     }
 
     /** Whether a volume with that affinity can be used on the Node. */

@@ -1,16 +1,16 @@
 package dev.kaptan.scheduler.reader;
 
-import dev.kaptan.client.device.ClaimEntry;
-import dev.kaptan.client.volume.PodClaims;
-import dev.kaptan.scheduler.model.ClaimUse;
+import dev.kaptan.client.device.PodResourceClaimEntry;
+import dev.kaptan.client.volume.PodVolumeClaims;
 import dev.kaptan.scheduler.model.HostPort;
-import dev.kaptan.scheduler.model.PlacementRules;
-import dev.kaptan.scheduler.model.PodDemand;
+import dev.kaptan.scheduler.model.PodId;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.PodName;
-import dev.kaptan.scheduler.model.PodStage;
+import dev.kaptan.scheduler.model.PodResourceDemand;
+import dev.kaptan.scheduler.model.PodSchedulingState;
 import dev.kaptan.scheduler.model.Resources;
+import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.model.Toleration;
+import dev.kaptan.scheduler.model.VolumeClaimReference;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -37,13 +37,13 @@ public final class PodReader {
         var meta = pod.getMetadata();
         PodSpec spec = pod.getSpec();
         return new PodInfo(
-                new PodName(meta.getNamespace(), meta.getName(), meta.getUid()),
+                new PodId(meta.getNamespace(), meta.getName(), meta.getUid()),
                 meta.getLabels() == null ? Map.of() : meta.getLabels(),
                 controllerOf(pod),
                 Objects.requireNonNullElse(spec.getPriority(), 0),
                 !"Never".equals(spec.getPreemptionPolicy()),
                 Objects.requireNonNullElse(spec.getSchedulerName(), "default-scheduler"),
-                demand(ResizedSpec.of(pod)),
+                demand(ResizeAwarePodSpec.of(pod)),
                 rules(pod),
                 stage(pod));
     }
@@ -56,9 +56,9 @@ public final class PodReader {
                 .orElse(null);
     }
 
-    private static PodDemand demand(PodSpec spec) {
+    private static PodResourceDemand demand(PodSpec spec) {
         Resources assumed = PodRequests.assumed(spec);
-        return new PodDemand(
+        return new PodResourceDemand(
                 PodRequests.asked(spec),
                 assumed.cpuMillis(),
                 assumed.memoryBytes(),
@@ -84,25 +84,25 @@ public final class PodReader {
                 port.getHostPort());
     }
 
-    private static PlacementRules rules(Pod pod) {
+    private static SchedulingConstraints rules(Pod pod) {
         PodSpec spec = pod.getSpec();
         var affinity = spec.getAffinity() == null ? null : spec.getAffinity().getNodeAffinity();
-        return new PlacementRules(
+        return new SchedulingConstraints(
                 spec.getNodeSelector() == null ? Map.of() : spec.getNodeSelector(),
-                Affinities.required(affinity),
-                Affinities.preferred(affinity),
+                NodeAffinityReader.required(affinity),
+                NodeAffinityReader.preferred(affinity),
                 spec.getTolerations().stream().map(PodReader::toleration).toList(),
-                NeighbourReader.read(pod),
+                PodAffinityReader.read(pod),
                 claims(pod),
-                ClaimEntry.of(pod));
+                PodResourceClaimEntry.of(pod));
     }
 
-    private static List<ClaimUse> claims(Pod pod) {
-        var claims = new ArrayList<ClaimUse>();
+    private static List<VolumeClaimReference> claims(Pod pod) {
+        var claims = new ArrayList<VolumeClaimReference>();
         for (var volume : pod.getSpec().getVolumes()) {
-            String name = PodClaims.name(pod, volume);
+            String name = PodVolumeClaims.name(pod, volume);
             if (name != null) {
-                claims.add(new ClaimUse(name, volume.getEphemeral() != null));
+                claims.add(new VolumeClaimReference(name, volume.getEphemeral() != null));
             }
         }
         return claims.stream().distinct().toList();
@@ -118,9 +118,9 @@ public final class PodReader {
                 Objects.requireNonNullElse(stated.getEffect(), ""));
     }
 
-    private static PodStage stage(Pod pod) {
+    private static PodSchedulingState stage(Pod pod) {
         String nodeName = pod.getSpec().getNodeName();
-        return new PodStage(
+        return new PodSchedulingState(
                 nodeName == null || nodeName.isEmpty() ? null : nodeName,
                 pod.getMetadata().getDeletionTimestamp() != null,
                 finished(pod),
@@ -134,7 +134,7 @@ public final class PodReader {
         pod.getSpec().getSchedulingGates().stream()
                 .map(PodSchedulingGate::getName)
                 .forEach(gates::add);
-        ClaimEntry.of(pod).stream()
+        PodResourceClaimEntry.of(pod).stream()
                 .filter(entry -> entry.claim() == null)
                 .forEach(entry -> gates.add("ResourceClaim " + entry.name()));
         return gates;

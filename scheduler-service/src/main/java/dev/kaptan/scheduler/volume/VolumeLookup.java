@@ -9,10 +9,10 @@ import java.util.Set;
 public interface VolumeLookup {
 
     /** Of a cluster without claims. */
-    VolumeLookup NONE = pod -> VolumeDemand.NOTHING;
+    VolumeLookup NONE = pod -> VolumeRequirements.NOTHING;
 
     /** To be asked of Pods with claims; takes microseconds. */
-    VolumeDemand of(PodInfo pod);
+    VolumeRequirements of(PodInfo pod);
 
     /** The claims of a Pod that no other Pod may use at the same time. */
     default Set<String> exclusive(PodInfo pod) {

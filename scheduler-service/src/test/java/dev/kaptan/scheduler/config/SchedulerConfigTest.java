@@ -37,10 +37,10 @@ class SchedulerConfigTest {
         assertThat(config.profiles())
                 .extracting(SchedulerConfig.Profile::schedulerName)
                 .containsExactly("default-scheduler", "no-scoring-scheduler");
-        assertThat(config.profiles().getFirst().plugins()).isEqualTo(Plugins.DEFAULT);
+        assertThat(config.profiles().getFirst().plugins()).isEqualTo(ProfilePlugins.DEFAULT);
         assertThat(config.profiles().getLast().plugins().scores()).isEmpty();
         assertThat(config.profiles().getLast().plugins().filters())
-                .isEqualTo(Plugins.DEFAULT.filters());
+                .isEqualTo(ProfilePlugins.DEFAULT.filters());
     }
 
     @Test

@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.device;
 
+import dev.kaptan.scheduler.TestNodes;
+import dev.kaptan.scheduler.model.NodeDescription;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.scheduler.Nodes;
-import dev.kaptan.scheduler.model.NodeDescription;
 
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceAllocationConfiguration;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestAllocationResult;
@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 
 class DeviceAllocatorTest {
 
-    private static final NodeDescription A = Nodes.labelled("a", Map.of("zone", "1"));
-    private static final NodeDescription B = Nodes.labelled("b", Map.of("zone", "2"));
+    private static final NodeDescription A = TestNodes.labelled("a", Map.of("zone", "1"));
+    private static final NodeDescription B = TestNodes.labelled("b", Map.of("zone", "2"));
     private static final String TOO_FEW = "cannot allocate all claims";
 
     private static final String GPUS =
@@ -34,8 +34,8 @@ class DeviceAllocatorTest {
               {name: g3, attributes: {model: {string: small}, numa: {int: 1}}, capacity: {memory: {value: 8Gi}}}]
             """;
 
-    private static Devices gpus() {
-        return new Devices()
+    private static DeviceFixtures gpus() {
+        return new DeviceFixtures()
                 .slice("s", 1, 1, GPUS)
                 .deviceClass(
                         "gpu",
@@ -89,7 +89,7 @@ class DeviceAllocatorTest {
         assertThat(devices.names(A, asked)).isEqualTo("g1 g2");
         devices.taken.add(new DeviceId("gpu.example.com", "p", "g1"));
         assertThat(devices.names(A, asked)).isEqualTo("g0 g2");
-        assertThat(devices.allocate(A, Devices.claim(asked)).getFirst().getDevices().getResults())
+        assertThat(devices.allocate(A, DeviceFixtures.claim(asked)).getFirst().getDevices().getResults())
                 .extracting(DeviceRequestAllocationResult::getRequest)
                 .containsExactly("r/two", "r/two");
     }
@@ -147,15 +147,15 @@ class DeviceAllocatorTest {
                                         .formatted(odd, zone));
         assertThat(devices.names(A, request("count: 2"))).isEqualTo("a e");
         assertThat(devices.names(B, request("count: 2"))).isEqualTo("z e");
-        var onB = devices.allocate(B, Devices.claim(request("count: 2"))).getFirst();
+        var onB = devices.allocate(B, DeviceFixtures.claim(request("count: 2"))).getFirst();
         assertThat(Serialization.asJson(onB.getNodeSelector())).contains("\"zone\"");
         devices.taken.add(new DeviceId("gpu.example.com", "p", "z"));
         assertThat(
-                        devices.allocate(B, Devices.claim(request("count: 1")))
+                        devices.allocate(B, DeviceFixtures.claim(request("count: 1")))
                                 .getFirst()
                                 .getNodeSelector())
                 .isNull();
-        var onA = devices.allocate(A, Devices.claim(request("count: 1"))).getFirst();
+        var onA = devices.allocate(A, DeviceFixtures.claim(request("count: 1"))).getFirst();
         assertThat(Serialization.asJson(onA.getNodeSelector())).contains("metadata.name");
     }
 
@@ -167,7 +167,7 @@ class DeviceAllocatorTest {
                                 "{config: [{opaque: {driver: gpu.example.com, parameters: {mode:"
                                         + " class}}}]}");
         var claim =
-                Devices.claim(
+                DeviceFixtures.claim(
                         """
                         {requests: [{name: x, exactly: {deviceClassName: tuned}}, {name: y, exactly: {deviceClassName: gpu}}],
                          config: [{requests: [y], opaque: {driver: gpu.example.com, parameters: {mode: claim}}},
@@ -254,18 +254,18 @@ class DeviceAllocatorTest {
                 int count = random.nextInt(1, 3);
                 boolean fits = count <= (big ? large : small);
                 var claim =
-                        Devices.claim(
+                        DeviceFixtures.claim(
                                 request("count: " + count + ", " + model(big ? "large" : "small")));
                 try {
                     var result = devices.allocate(A, claim).getFirst();
-                    var got = DeviceLedger.exclusive(result);
+                    var got = AllocatedDevices.exclusive(result);
                     assertThat(fits).as("seed %d", seed).isTrue();
                     assertThat(got).as("seed %d", seed).hasSize(count).noneMatch(given::contains);
                     given.addAll(got);
                     devices.taken.addAll(got);
                     large -= big ? count : 0;
                     small -= big ? 0 : count;
-                } catch (Refusal refusal) {
+                } catch (DeviceAllocationException refusal) {
                     assertThat(fits).as("seed %d: %s", seed, refusal.getMessage()).isFalse();
                 }
             }
@@ -312,7 +312,7 @@ class DeviceAllocatorTest {
     @Test
     void partsOfADeviceNeverTakeMoreThanItHas() {
         var devices =
-                new Devices()
+                new DeviceFixtures()
                         .deviceClass("gpu", "{}")
                         .slice(
                                 "counters",
@@ -350,7 +350,7 @@ class DeviceAllocatorTest {
         var looks = new AtomicInteger();
         var allocator =
                 gpus().allocator(
-                                List.of(Devices.claim(request("count: 3, " + model("large")))),
+                                List.of(DeviceFixtures.claim(request("count: 3, " + model("large")))),
                                 device -> looks.incrementAndGet() < 0);
         assertThat(allocator.lack(A)).isEqualTo(TOO_FEW);
         int first = looks.get();
@@ -361,10 +361,10 @@ class DeviceAllocatorTest {
 
     @Test
     void twoClaimsOfAPodGetDifferentDevices() {
-        var claim = Devices.claim(request("count: 2"));
+        var claim = DeviceFixtures.claim(request("count: 2"));
         var both = gpus().allocate(A, claim, claim);
-        assertThat(DeviceLedger.exclusive(both.get(0)))
+        assertThat(AllocatedDevices.exclusive(both.get(0)))
                 .hasSize(2)
-                .doesNotContainAnyElementsOf(DeviceLedger.exclusive(both.get(1)));
+                .doesNotContainAnyElementsOf(AllocatedDevices.exclusive(both.get(1)));
     }
 }

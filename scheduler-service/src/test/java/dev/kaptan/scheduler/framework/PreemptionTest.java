@@ -1,18 +1,18 @@
 package dev.kaptan.scheduler.framework;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.scheduler.Nodes;
-import dev.kaptan.scheduler.Pods;
-import dev.kaptan.scheduler.cluster.ClusterState;
-import dev.kaptan.scheduler.cluster.Snapshot;
+import dev.kaptan.scheduler.TestNodes;
+import dev.kaptan.scheduler.TestPods;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.Preemption.Outcome;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.DisruptionBudget;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodSelector;
-import dev.kaptan.scheduler.model.Requirement;
+import dev.kaptan.scheduler.model.SelectorRequirement;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,43 +27,43 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 class PreemptionTest {
 
-    private final ClusterState cluster = new ClusterState();
+    private final SchedulerCache cluster = new SchedulerCache();
     private List<DisruptionBudget> budgets = List.of();
 
     @Test
     void sparesThoseThatThePodCanLiveWith() {
-        cluster.putNode(Nodes.holding("n", 1000, 1000));
+        cluster.putNode(TestNodes.holding("n", 1000, 1000));
         place("big", 600, 1, "n");
         place("small", 100, 2, "n");
         place("tiny", 100, 1, "n");
-        var evict = (Outcome.Evict) plan(vip(700));
+        var evict = (Outcome.Candidate) plan(vip(700));
         assertThat(evict.victims()).extracting(PodInfo::uid).containsExactly("uid-big");
     }
 
     @Test
     void choosesTheNodeWithTheLeastImportantVictims() {
-        cluster.putNode(Nodes.holding("dear", 1000, 1000));
-        cluster.putNode(Nodes.holding("cheap", 1000, 1000));
+        cluster.putNode(TestNodes.holding("dear", 1000, 1000));
+        cluster.putNode(TestNodes.holding("cheap", 1000, 1000));
         place("a", 1000, 5, "dear");
         place("b", 500, 1, "cheap");
         place("c", 500, 1, "cheap");
-        assertThat(((Outcome.Evict) plan(vip(1000))).nodeName()).isEqualTo("cheap");
+        assertThat(((Outcome.Candidate) plan(vip(1000))).nodeName()).isEqualTo("cheap");
     }
 
     private static PodSelector labelled(String app) {
         return new PodSelector(
-                List.of(new Requirement("app", Requirement.Operator.IN, Set.of(app))));
+                List.of(new SelectorRequirement("app", SelectorRequirement.Operator.IN, Set.of(app))));
     }
 
     /** "db" has nothing left to lose, so that the dearer Pod without a budget goes. */
     @Test
     void breaksNoBudgetWhereAnotherPodCanLeave() {
         budgets = List.of(new DisruptionBudget(labelled("db"), 0, Set.of()));
-        cluster.putNode(Nodes.holding("n", 1000, 1000));
+        cluster.putNode(TestNodes.holding("n", 1000, 1000));
         place("db", 500, 1, "n");
         place("web", 500, 5, "n");
         assertThat(victims(500)).containsExactly("uid-web");
-        cluster.putNode(Nodes.holding("m", 1000, 1000));
+        cluster.putNode(TestNodes.holding("m", 1000, 1000));
         place("other", 1000, 9, "m");
         assertThat(victims(1000)).containsExactly("uid-other");
     }
@@ -71,7 +71,7 @@ class PreemptionTest {
     @Test
     void breaksABudgetWhereNothingElseMakesRoom() {
         budgets = List.of(new DisruptionBudget(labelled("db"), 0, Set.of()));
-        cluster.putNode(Nodes.holding("n", 1000, 1000));
+        cluster.putNode(TestNodes.holding("n", 1000, 1000));
         place("db", 1000, 1, "n");
         assertThat(victims(1000)).containsExactly("uid-db");
     }
@@ -80,8 +80,8 @@ class PreemptionTest {
     void takesWhatABudgetAllowsAndNoMore() {
         var one = new DisruptionBudget(labelled("db"), 1, Set.of());
         budgets = List.of(one, new DisruptionBudget(labelled("db"), 1, Set.of()));
-        cluster.putNode(Nodes.holding("a", 1000, 1000));
-        cluster.putNode(Nodes.holding("b", 1000, 1000));
+        cluster.putNode(TestNodes.holding("a", 1000, 1000));
+        cluster.putNode(TestNodes.holding("b", 1000, 1000));
         place("db", 1000, 5, "a");
         place("db", "db-1", 500, 1, "b");
         place("db", "db-2", 500, 1, "b");
@@ -91,17 +91,17 @@ class PreemptionTest {
     }
 
     private List<String> victims(long cpu) {
-        return ((Outcome.Evict) plan(vip(cpu))).victims().stream().map(PodInfo::uid).toList();
+        return ((Outcome.Candidate) plan(vip(cpu))).victims().stream().map(PodInfo::uid).toList();
     }
 
     @Test
     void neverEvictsAnEqual() {
-        cluster.putNode(Nodes.holding("n", 1000, 1000));
-        cluster.putNode(Nodes.cordoned("m"));
+        cluster.putNode(TestNodes.holding("n", 1000, 1000));
+        cluster.putNode(TestNodes.cordoned("m"));
         place("equal", 1000, 10, "n");
         assertThat(plan(vip(500)))
                 .isEqualTo(
-                        new Outcome.Futile(
+                        new Outcome.NoCandidate(
                                 "preemption: 0/2 nodes are available: 1 No preemption victims found"
                                         + " for incoming pod, 1 Preemption is not helpful for"
                                         + " scheduling."));
@@ -109,12 +109,12 @@ class PreemptionTest {
 
     @Test
     void saysWhatIsMissingEvenWithoutTheVictims() {
-        cluster.putNode(Nodes.holding("n", 1000, 1000));
+        cluster.putNode(TestNodes.holding("n", 1000, 1000));
         place("equal", 600, 10, "n");
         place("lesser", 300, 1, "n");
         assertThat(plan(vip(800)))
                 .isEqualTo(
-                        new Outcome.Futile(
+                        new Outcome.NoCandidate(
                                 "preemption: 0/1 nodes are available: 1 Insufficient cpu."));
     }
 
@@ -122,28 +122,28 @@ class PreemptionTest {
     @Test
     void preparesAFilterAnewOnlyWhereItCountsPods() {
         for (var node : List.of("a", "b", "c")) {
-            cluster.putNode(Nodes.holding(node, 1000, 1000));
+            cluster.putNode(TestNodes.holding(node, 1000, 1000));
             place("first-of-" + node, 500, 1, node);
             place("second-of-" + node, 500, 1, node);
         }
         var vip = vip(1000);
-        var diagnosis = ((Decision.Nowhere) place(vip)).diagnosis();
-        var patient = new Preparations(false);
-        var eager = new Preparations(true);
-        var filters = new ArrayList<Filter>(StandardPlugins.filters());
+        var diagnosis = ((ScheduleResult.Unschedulable) place(vip)).diagnosis();
+        var patient = new CountingFilter(false);
+        var eager = new CountingFilter(true);
+        var filters = new ArrayList<FilterPlugin>(StandardPlugins.filters());
         filters.addAll(List.of(patient, eager));
         var outcome =
                 new Preemption(filters, namespace -> budgets, new SplittableRandom(1))
                         .plan(vip, cluster.snapshotFor(vip), diagnosis);
-        assertThat(((Outcome.Evict) outcome).victims()).hasSize(2);
+        assertThat(((Outcome.Candidate) outcome).victims()).hasSize(2);
         assertThat(patient.count).hasValue(1);
         assertThat(eager.count).hasValueGreaterThan(2);
     }
 
     /** Agrees to everything, and counts how often it was made ready. */
-    private record Preparations(boolean countsPods, AtomicInteger count) implements Filter {
+    private record CountingFilter(boolean countsPods, AtomicInteger count) implements FilterPlugin {
 
-        Preparations(boolean countsPods) {
+        CountingFilter(boolean countsPods) {
             this(countsPods, new AtomicInteger());
         }
 
@@ -153,9 +153,9 @@ class PreemptionTest {
         }
 
         @Override
-        public NodeCheck prepare(PodInfo pod, Snapshot cluster) {
+        public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
             count.incrementAndGet();
-            return node -> Verdict.FEASIBLE;
+            return node -> FilterResult.FEASIBLE;
         }
 
         @Override
@@ -169,19 +169,19 @@ class PreemptionTest {
     void afterAnEvictionThePodFitsAndNoVictimCouldHaveStayed(long seed) {
         var random = new SplittableRandom(seed);
         for (int i = 0; i < 20; i++) {
-            cluster.putNode(Nodes.holding("n" + i, 1000, 1000));
+            cluster.putNode(TestNodes.holding("n" + i, 1000, 1000));
             for (int j = 0; j < 5; j++) {
                 place("p" + i + "-" + j, 50 + random.nextInt(200), random.nextInt(12), "n" + i);
             }
         }
         PodInfo vip = vip(100 + random.nextInt(900));
-        if (place(vip) instanceof Decision.Nowhere && plan(vip) instanceof Outcome.Evict evict) {
+        if (place(vip) instanceof ScheduleResult.Unschedulable && plan(vip) instanceof Outcome.Candidate evict) {
             evict.victims().forEach(victim -> cluster.podGone(victim.uid()));
-            assertThat(place(vip)).isInstanceOf(Decision.Place.class);
+            assertThat(place(vip)).isInstanceOf(ScheduleResult.Scheduled.class);
             for (PodInfo victim : evict.victims()) {
                 assertThat(victim.priority()).isLessThan(vip.priority());
                 cluster.podBound(victim);
-                assertThat(place(vip)).isInstanceOf(Decision.Nowhere.class);
+                assertThat(place(vip)).isInstanceOf(ScheduleResult.Unschedulable.class);
                 cluster.podGone(victim.uid());
             }
         }
@@ -192,29 +192,29 @@ class PreemptionTest {
     }
 
     private void place(String app, String name, long cpu, int priority, String node) {
-        var labelled = Pods.labels(Pods.pod(name), Map.of("app", app));
-        PodInfo pod = Pods.priority(Pods.asking(labelled, cpu, 0), priority);
+        var labelled = TestPods.labels(TestPods.pod(name), Map.of("app", app));
+        PodInfo pod = TestPods.priority(TestPods.asking(labelled, cpu, 0), priority);
         cluster.podBound(pod.boundTo(node));
     }
 
     private static PodInfo vip(long cpu) {
-        return Pods.priority(Pods.asking(Pods.pod("vip"), cpu, 0), 10);
+        return TestPods.priority(TestPods.asking(TestPods.pod("vip"), cpu, 0), 10);
     }
 
     private Outcome plan(PodInfo pod) {
-        Snapshot snapshot = cluster.snapshotFor(pod);
-        Diagnosis diagnosis = ((Decision.Nowhere) place(pod)).diagnosis();
+        ClusterSnapshot snapshot = cluster.snapshotFor(pod);
+        Diagnosis diagnosis = ((ScheduleResult.Unschedulable) place(pod)).diagnosis();
         return new Preemption(
                         StandardPlugins.filters(), namespace -> budgets, new SplittableRandom(1))
                 .plan(pod, snapshot, diagnosis);
     }
 
-    private Decision place(PodInfo pod) {
+    private ScheduleResult place(PodInfo pod) {
         var placement =
-                new Placement(
+                new SchedulingAlgorithm(
                         StandardPlugins.filters(),
                         List.of(),
-                        new Sampling(100),
+                        new NodeSampling(100),
                         new SplittableRandom(1));
         return placement.decide(pod, cluster.snapshotFor(pod));
     }

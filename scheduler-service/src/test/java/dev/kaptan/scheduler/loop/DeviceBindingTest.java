@@ -1,18 +1,18 @@
 package dev.kaptan.scheduler.loop;
 
+import dev.kaptan.client.device.PodResourceClaimEntry;
+import dev.kaptan.scheduler.TestNodes;
+import dev.kaptan.scheduler.TestPods;
+import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
+import dev.kaptan.scheduler.framework.NodeSampling;
+import dev.kaptan.scheduler.framework.Preemption;
+import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
+import dev.kaptan.scheduler.model.PodAffinityTerms;
+import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.SchedulingConstraints;
+import dev.kaptan.scheduler.plugins.StandardPlugins;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.device.ClaimEntry;
-import dev.kaptan.scheduler.Nodes;
-import dev.kaptan.scheduler.Pods;
-import dev.kaptan.scheduler.framework.BudgetLookup;
-import dev.kaptan.scheduler.framework.Placement;
-import dev.kaptan.scheduler.framework.Preemption;
-import dev.kaptan.scheduler.framework.Sampling;
-import dev.kaptan.scheduler.model.Neighbours;
-import dev.kaptan.scheduler.model.PlacementRules;
-import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.plugins.StandardPlugins;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -57,20 +57,20 @@ class DeviceBindingTest {
 
     private static PodInfo pod() {
         var rules =
-                new PlacementRules(
+                new SchedulingConstraints(
                         Map.of(),
                         null,
                         List.of(),
                         List.of(),
-                        Neighbours.ANY,
+                        PodAffinityTerms.ANY,
                         List.of(),
-                        List.of(new ClaimEntry("gpu", "c", false)));
-        return Pods.rules(Pods.pod("p"), rules);
+                        List.of(new PodResourceClaimEntry("gpu", "c", false)));
+        return TestPods.rules(TestPods.pod("p"), rules);
     }
 
     @Test
     void givesDevicesBackWhenABindingIsRefusedAndTriesAgain() throws InterruptedException {
-        scheduler.intake().nodeSeen(Nodes.node("n"));
+        scheduler.intake().nodeSeen(TestNodes.node("n"));
         scheduler.intake().podSeen(pod());
         assertThat(next()).isEqualTo("failed devices were allocated elsewhere in the meantime");
         assertThat(List.of(next(), next(), next()))
@@ -81,8 +81,8 @@ class DeviceBindingTest {
     /** The Pod may run with its devices then. */
     @Test
     void keepsDevicesWhenTheAnswerToABindingIsLost() throws InterruptedException {
-        refusal = new Binder.Unanswered(refusal);
-        scheduler.intake().nodeSeen(Nodes.node("n"));
+        refusal = new Binder.UnknownOutcomeException(refusal);
+        scheduler.intake().nodeSeen(TestNodes.node("n"));
         scheduler.intake().podSeen(pod());
         assertThat(next()).isEqualTo("failed devices were allocated elsewhere in the meantime");
         assertThat(List.of(next(), next()))
@@ -99,7 +99,7 @@ class DeviceBindingTest {
                     onReserve = () -> {};
                     throw new StackOverflowError();
                 };
-        scheduler.intake().nodeSeen(Nodes.node("n"));
+        scheduler.intake().nodeSeen(TestNodes.node("n"));
         scheduler.intake().podSeen(pod());
         assertThat(next()).isEqualTo("failed java.lang.StackOverflowError");
         assertThat(List.of(next(), next())).containsExactly("written", "scheduled");
@@ -111,7 +111,7 @@ class DeviceBindingTest {
         refusals.set(0);
         races.set(0);
         onReserve = () -> scheduler.intake().podSeen(pod().boundTo("n"));
-        scheduler.intake().nodeSeen(Nodes.node("n"));
+        scheduler.intake().nodeSeen(TestNodes.node("n"));
         scheduler.intake().podSeen(pod());
         assertThat(next()).isEqualTo("written");
     }
@@ -120,29 +120,29 @@ class DeviceBindingTest {
         var filters = StandardPlugins.filters();
         return new Scheduler(
                 "default-scheduler",
-                new Placement(
+                new SchedulingAlgorithm(
                         filters,
                         StandardPlugins.scores(),
-                        Sampling.ADAPTIVE,
+                        NodeSampling.ADAPTIVE,
                         new SplittableRandom(1)),
-                new Preemption(filters, BudgetLookup.NONE, new SplittableRandom(2)),
-                new Ports(
+                new Preemption(filters, DisruptionBudgetLookup.NONE, new SplittableRandom(2)),
+                new SchedulerPorts(
                         (pod, node) -> {
                             if (refusals.getAndDecrement() > 0) {
                                 throw refusal;
                             }
                         },
                         (victim, preemptor) -> {},
-                        new Recorder(told),
+                        new RecordingReporter(told),
                         (pod, nodeName, wanted) -> {},
-                        new Devices()),
-                new Threads(executor, 4),
+                        new FakeDeviceBinder()),
+                new ApiExecutor(executor, 4),
                 new SchedulerMetrics(
                         new SimpleMeterRegistry(), InstantSource.system(), "default-scheduler"),
                 InstantSource.system());
     }
 
-    private final class Devices implements DevicePort {
+    private final class FakeDeviceBinder implements DeviceBinder {
         @Override
         public @Nullable Reservation reserve(PodInfo pod, String nodeName) {
             onReserve.run();
@@ -165,7 +165,7 @@ class DeviceBindingTest {
         public void releaseIdle(PodInfo pod) {}
     }
 
-    private record Recorder(BlockingQueue<String> told) implements Reporter {
+    private record RecordingReporter(BlockingQueue<String> told) implements SchedulingReporter {
         @Override
         public void scheduled(PodInfo pod, String nodeName) {
             told.add("scheduled");

@@ -1,17 +1,17 @@
 package dev.kaptan.scheduler.loop;
 
+import dev.kaptan.scheduler.TestNodes;
+import dev.kaptan.scheduler.TestPods;
+import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
+import dev.kaptan.scheduler.framework.NodeSampling;
+import dev.kaptan.scheduler.framework.Preemption;
+import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
+import dev.kaptan.scheduler.model.PodId;
+import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.PodSchedulingState;
+import dev.kaptan.scheduler.plugins.StandardPlugins;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.scheduler.Nodes;
-import dev.kaptan.scheduler.Pods;
-import dev.kaptan.scheduler.framework.BudgetLookup;
-import dev.kaptan.scheduler.framework.Placement;
-import dev.kaptan.scheduler.framework.Preemption;
-import dev.kaptan.scheduler.framework.Sampling;
-import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.PodName;
-import dev.kaptan.scheduler.model.PodStage;
-import dev.kaptan.scheduler.plugins.StandardPlugins;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -32,14 +32,14 @@ import java.util.function.BiConsumer;
 
 class SchedulerTest {
 
-    private static final BiConsumer<PodName, String> AGREE = (pod, node) -> {};
+    private static final BiConsumer<PodId, String> AGREE = (pod, node) -> {};
 
     private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-    private volatile BiConsumer<PodName, String> api = AGREE;
+    private volatile BiConsumer<PodId, String> api = AGREE;
     private final Scheduler scheduler = scheduler();
-    private final Intake intake = scheduler.intake();
+    private final SchedulerEventHandlers intake = scheduler.intake();
     private final Thread loop = Thread.ofVirtual().start(scheduler::run);
 
     @AfterEach
@@ -51,25 +51,25 @@ class SchedulerTest {
 
     @Test
     void bindsAPodAndSaysSo() throws InterruptedException {
-        intake.nodeSeen(Nodes.node("n"));
-        intake.podSeen(Pods.pod("a"));
+        intake.nodeSeen(TestNodes.node("n"));
+        intake.podSeen(TestPods.pod("a"));
         assertThat(next()).isEqualTo("scheduled default/a n");
         assertThat(attempts("scheduled")).isEqualTo(1);
     }
 
     @Test
     void aPodThatFitsNowhereIsBoundWhenANodeComes() throws InterruptedException {
-        intake.podSeen(Pods.pod("a"));
+        intake.podSeen(TestPods.pod("a"));
         assertThat(next()).isEqualTo("unschedulable default/a no nodes available to schedule pods");
-        intake.nodeSeen(Nodes.node("n"));
+        intake.nodeSeen(TestNodes.node("n"));
         assertThat(next()).isEqualTo("scheduled default/a n");
     }
 
     @Test
     void roomIsGivenAwayOnceThoughTheApiIsSlow() throws InterruptedException {
-        intake.nodeSeen(Nodes.holding("n", 1000, 1000));
-        intake.podSeen(Pods.asking(Pods.pod("a"), 600, 0));
-        intake.podSeen(Pods.asking(Pods.pod("b"), 600, 0));
+        intake.nodeSeen(TestNodes.holding("n", 1000, 1000));
+        intake.podSeen(TestPods.asking(TestPods.pod("a"), 600, 0));
+        intake.podSeen(TestPods.asking(TestPods.pod("b"), 600, 0));
         assertThat(List.of(next(), next()))
                 .containsExactlyInAnyOrder(
                         "scheduled default/a n",
@@ -87,8 +87,8 @@ class SchedulerTest {
                         refuse(pod, node);
                     }
                 };
-        intake.nodeSeen(Nodes.holding("n", 1000, 1000));
-        intake.podSeen(Pods.asking(Pods.pod("a"), 600, 0));
+        intake.nodeSeen(TestNodes.holding("n", 1000, 1000));
+        intake.podSeen(TestPods.asking(TestPods.pod("a"), 600, 0));
         assertThat(next()).isEqualTo("failed default/a binding rejected: the API is down");
         assertThat(next()).isEqualTo("scheduled default/a n");
         assertThat(attempts("error")).isEqualTo(1);
@@ -101,20 +101,20 @@ class SchedulerTest {
                     intake.podGone(pod.uid());
                     refuse(pod, node);
                 };
-        intake.nodeSeen(Nodes.holding("n", 1000, 1000));
-        intake.podSeen(Pods.asking(Pods.pod("a"), 600, 0));
+        intake.nodeSeen(TestNodes.holding("n", 1000, 1000));
+        intake.podSeen(TestPods.asking(TestPods.pod("a"), 600, 0));
         assertThat(next()).startsWith("failed default/a");
         api = AGREE;
-        intake.podSeen(Pods.asking(Pods.pod("b"), 600, 0));
+        intake.podSeen(TestPods.asking(TestPods.pod("b"), 600, 0));
         assertThat(next()).isEqualTo("scheduled default/b n");
         assertThat(told.poll(1500, TimeUnit.MILLISECONDS)).isNull();
     }
 
     @Test
     void aWaitingPodGetsTheRoomOfADeletedOne() throws InterruptedException {
-        intake.nodeSeen(Nodes.holding("n", 1000, 1000));
-        intake.podSeen(Pods.asking(Pods.pod("old"), 600, 0).boundTo("n"));
-        intake.podSeen(Pods.asking(Pods.pod("new"), 600, 0));
+        intake.nodeSeen(TestNodes.holding("n", 1000, 1000));
+        intake.podSeen(TestPods.asking(TestPods.pod("old"), 600, 0).boundTo("n"));
+        intake.podSeen(TestPods.asking(TestPods.pod("new"), 600, 0));
         assertThat(next()).startsWith("unschedulable default/new");
         intake.podGone("uid-old");
         assertThat(next()).isEqualTo("scheduled default/new n");
@@ -122,22 +122,22 @@ class SchedulerTest {
 
     @Test
     void aFinishedPodTakesNoRoom() throws InterruptedException {
-        intake.nodeSeen(Nodes.holding("n", 1000, 1000));
-        intake.podSeen(Pods.asking(Pods.pod("job"), 600, 0).boundTo("n"));
-        var finished = new PodStage("n", false, true, List.of(), null);
-        intake.podSeen(Pods.stage(Pods.asking(Pods.pod("job"), 600, 0), finished));
-        intake.podSeen(Pods.asking(Pods.pod("a"), 600, 0));
+        intake.nodeSeen(TestNodes.holding("n", 1000, 1000));
+        intake.podSeen(TestPods.asking(TestPods.pod("job"), 600, 0).boundTo("n"));
+        var finished = new PodSchedulingState("n", false, true, List.of(), null);
+        intake.podSeen(TestPods.stage(TestPods.asking(TestPods.pod("job"), 600, 0), finished));
+        intake.podSeen(TestPods.asking(TestPods.pod("a"), 600, 0));
         assertThat(next()).isEqualTo("scheduled default/a n");
     }
 
     @Test
     void leavesPodsAloneThatAreNotItsOwnOrTerminateOrHaveGates() throws InterruptedException {
-        intake.nodeSeen(Nodes.node("n"));
-        intake.podSeen(Pods.of(Pods.pod("foreign"), "other-scheduler"));
-        var terminating = new PodStage(null, true, false, List.of(), null);
-        intake.podSeen(Pods.stage(Pods.pod("dying"), terminating));
-        intake.podSeen(Pods.gated(Pods.pod("gated"), "quota"));
-        intake.podSeen(Pods.pod("mine"));
+        intake.nodeSeen(TestNodes.node("n"));
+        intake.podSeen(TestPods.of(TestPods.pod("foreign"), "other-scheduler"));
+        var terminating = new PodSchedulingState(null, true, false, List.of(), null);
+        intake.podSeen(TestPods.stage(TestPods.pod("dying"), terminating));
+        intake.podSeen(TestPods.gated(TestPods.pod("gated"), "quota"));
+        intake.podSeen(TestPods.pod("mine"));
         assertThat(next()).isEqualTo("scheduled default/mine n");
         assertThat(told.poll(100, TimeUnit.MILLISECONDS)).isNull();
         assertThat(pending("gated")).isEqualTo(1);
@@ -145,17 +145,17 @@ class SchedulerTest {
 
     @Test
     void aPreemptingPodGetsTheRoomOfItsVictimAndNoOtherPodTakesIt() throws InterruptedException {
-        intake.nodeSeen(Nodes.holding("n", 1000, 1000));
-        PodInfo lesser = Pods.asking(Pods.pod("lesser"), 600, 0).boundTo("n");
+        intake.nodeSeen(TestNodes.holding("n", 1000, 1000));
+        PodInfo lesser = TestPods.asking(TestPods.pod("lesser"), 600, 0).boundTo("n");
         intake.podSeen(lesser);
-        intake.podSeen(Pods.priority(Pods.asking(Pods.pod("vip"), 600, 0), 10));
+        intake.podSeen(TestPods.priority(TestPods.asking(TestPods.pod("vip"), 600, 0), 10));
         assertThat(List.of(next(), next()))
                 .containsExactly(
                         "unschedulable default/vip 0/1 nodes are available: 1 Insufficient cpu."
                                 + " nominated n",
                         "evicted default/lesser for default/vip");
         intake.podGone(lesser.uid());
-        intake.podSeen(Pods.asking(Pods.pod("thief"), 600, 0));
+        intake.podSeen(TestPods.asking(TestPods.pod("thief"), 600, 0));
         assertThat(List.of(next(), next()))
                 .satisfiesExactlyInAnyOrder(
                         one -> assertThat(one).startsWith("unschedulable default/thief"),
@@ -166,7 +166,7 @@ class SchedulerTest {
     void aStormOfNewsDoesNotKeepPodsFromBeingBound() throws InterruptedException {
         Thread storm = Thread.ofPlatform().daemon().start(this::storm);
         for (int i = 0; i < 100; i++) {
-            intake.podSeen(Pods.asking(Pods.pod("p" + i), 1, 1));
+            intake.podSeen(TestPods.asking(TestPods.pod("p" + i), 1, 1));
         }
         for (int bound = 0; bound < 100; ) {
             bound += next().startsWith("scheduled") ? 1 : 0;
@@ -177,7 +177,7 @@ class SchedulerTest {
 
     private void storm() {
         for (int i = 0; !Thread.currentThread().isInterrupted(); i++) {
-            intake.nodeSeen(Nodes.holding("n" + i % 50, 1000 + i % 7, 1L << 30));
+            intake.nodeSeen(TestNodes.holding("n" + i % 50, 1000 + i % 7, 1L << 30));
         }
     }
 
@@ -195,31 +195,31 @@ class SchedulerTest {
         return registry.get("scheduler.pending.pods").tag("queue", queue).gauge().value();
     }
 
-    private static void refuse(PodName pod, String node) {
+    private static void refuse(PodId pod, String node) {
         throw new IllegalStateException("the API is down");
     }
 
     private Scheduler scheduler() {
         return new Scheduler(
                 "default-scheduler",
-                new Placement(
+                new SchedulingAlgorithm(
                         StandardPlugins.filters(),
                         StandardPlugins.scores(),
-                        Sampling.ADAPTIVE,
+                        NodeSampling.ADAPTIVE,
                         new SplittableRandom(1)),
                 new Preemption(
-                        StandardPlugins.filters(), BudgetLookup.NONE, new SplittableRandom(2)),
-                new Ports(
+                        StandardPlugins.filters(), DisruptionBudgetLookup.NONE, new SplittableRandom(2)),
+                new SchedulerPorts(
                         (pod, node) -> api.accept(pod, node),
                         (victim, preemptor) ->
                                 told.add("evicted " + victim.name() + " for " + preemptor.name()),
-                        new Recorder(told)),
-                new Threads(executor, 4),
+                        new RecordingReporter(told)),
+                new ApiExecutor(executor, 4),
                 new SchedulerMetrics(registry, InstantSource.system(), "default-scheduler"),
                 InstantSource.system());
     }
 
-    private record Recorder(BlockingQueue<String> told) implements Reporter {
+    private record RecordingReporter(BlockingQueue<String> told) implements SchedulingReporter {
 
         @Override
         public void scheduled(PodInfo pod, String nodeName) {

@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.model;
 
+import dev.kaptan.scheduler.model.Toleration.Operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.scheduler.model.Toleration.Operator;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,17 +1,17 @@
 package dev.kaptan.scheduler.plugins;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.scheduler.Nodes;
-import dev.kaptan.scheduler.cluster.ClusterState;
-import dev.kaptan.scheduler.cluster.Snapshot;
-import dev.kaptan.scheduler.framework.Filter;
-import dev.kaptan.scheduler.framework.NodeCheck;
-import dev.kaptan.scheduler.framework.Score;
-import dev.kaptan.scheduler.framework.Verdict;
+import dev.kaptan.scheduler.TestNodes;
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.cache.SchedulerCache;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.FilterResult;
+import dev.kaptan.scheduler.framework.NodePredicate;
+import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.reader.PodReader;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -39,13 +39,13 @@ class NeighboursTest {
               - {topologyKey: host, labelSelector: {matchLabels: {app: web}}}
             """;
 
-    private final ClusterState cluster = new ClusterState();
+    private final SchedulerCache cluster = new SchedulerCache();
 
     @BeforeEach
     void threeNodesInTwoZones() {
-        cluster.putNode(Nodes.labelled("a1", Map.of("zone", "a", "host", "a1")));
-        cluster.putNode(Nodes.labelled("a2", Map.of("zone", "a", "host", "a2")));
-        cluster.putNode(Nodes.labelled("b1", Map.of("zone", "b", "host", "b1")));
+        cluster.putNode(TestNodes.labelled("a1", Map.of("zone", "a", "host", "a1")));
+        cluster.putNode(TestNodes.labelled("a2", Map.of("zone", "a", "host", "a2")));
+        cluster.putNode(TestNodes.labelled("b1", Map.of("zone", "b", "host", "b1")));
     }
 
     @Test
@@ -139,7 +139,7 @@ class NeighboursTest {
         cluster.podBound(pod("default", "w1", "web", "").boundTo("a1"));
         PodInfo soft = spread("zone", "ScheduleAnyway");
         assertThat(rejections(new PodTopologySpread(), soft)).isEmpty();
-        Map<String, Long> scores = scores(new PreferredSpread(), soft);
+        Map<String, Long> scores = scores(new PodTopologySpreadScore(), soft);
         assertThat(scores.get("b1")).isEqualTo(100);
         assertThat(scores.get("a2")).isEqualTo(scores.get("a1")).isLessThan(100);
     }
@@ -162,24 +162,24 @@ class NeighboursTest {
                 """;
         cluster.podBound(pod("default", "db", "db", "").boundTo("a1"));
         cluster.podBound(pod("default", "x", "other", shunsWeb).boundTo("a2"));
-        assertThat(scores(new PreferredNeighbours(), pod("default", "p", "web", prefersDb)))
+        assertThat(scores(new InterPodAffinityScore(), pod("default", "p", "web", prefersDb)))
                 .isEqualTo(Map.of("a1", 100L, "a2", 0L, "b1", 0L));
     }
 
-    private Map<String, String> rejections(Filter filter, PodInfo pod) {
-        Snapshot snapshot = cluster.snapshotFor(pod);
-        NodeCheck check = filter.prepare(pod, snapshot);
+    private Map<String, String> rejections(FilterPlugin filter, PodInfo pod) {
+        ClusterSnapshot snapshot = cluster.snapshotFor(pod);
+        NodePredicate check = filter.prepare(pod, snapshot);
         var rejections = new TreeMap<String, String>();
         for (NodeInfo node : nodes(snapshot)) {
-            if (check != null && check.fits(node) instanceof Verdict.Rejected rejected) {
+            if (check != null && check.fits(node) instanceof FilterResult.Rejected rejected) {
                 rejections.put(node.name(), rejected.reasons().getFirst());
             }
         }
         return rejections;
     }
 
-    private Map<String, Long> scores(Score score, PodInfo pod) {
-        Snapshot snapshot = cluster.snapshotFor(pod);
+    private Map<String, Long> scores(ScorePlugin score, PodInfo pod) {
+        ClusterSnapshot snapshot = cluster.snapshotFor(pod);
         assertThat(score.concerns(pod, snapshot)).isTrue();
         List<NodeInfo> nodes = nodes(snapshot);
         long[] rated = score.rate(pod, nodes, snapshot);
@@ -190,7 +190,7 @@ class NeighboursTest {
         return scores;
     }
 
-    private static List<NodeInfo> nodes(Snapshot snapshot) {
+    private static List<NodeInfo> nodes(ClusterSnapshot snapshot) {
         return IntStream.range(0, snapshot.nodes().size()).mapToObj(snapshot.nodes()::get).toList();
     }
 

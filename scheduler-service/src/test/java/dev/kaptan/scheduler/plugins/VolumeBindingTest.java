@@ -1,23 +1,23 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.client.volume.StorageAnnotations;
+import dev.kaptan.scheduler.TestNodes;
+import dev.kaptan.scheduler.TestPods;
+import dev.kaptan.scheduler.cache.SchedulerCache;
+import dev.kaptan.scheduler.framework.NodeSampling;
+import dev.kaptan.scheduler.framework.ScheduleResult;
+import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
+import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.scheduler.model.PodAffinityTerms;
+import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.SchedulingConstraints;
+import dev.kaptan.scheduler.model.VolumeClaimReference;
+import dev.kaptan.scheduler.reader.NodeSelectors;
+import dev.kaptan.scheduler.volume.DelayedBindingClaim;
+import dev.kaptan.scheduler.volume.VolumeLookup;
+import dev.kaptan.scheduler.volume.VolumeRequirements;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.volume.StorageAnnotations;
-import dev.kaptan.scheduler.Nodes;
-import dev.kaptan.scheduler.Pods;
-import dev.kaptan.scheduler.cluster.ClusterState;
-import dev.kaptan.scheduler.framework.Decision;
-import dev.kaptan.scheduler.framework.Placement;
-import dev.kaptan.scheduler.framework.Sampling;
-import dev.kaptan.scheduler.model.ClaimUse;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.Neighbours;
-import dev.kaptan.scheduler.model.PlacementRules;
-import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.reader.NodeSelectors;
-import dev.kaptan.scheduler.volume.DelayedClaim;
-import dev.kaptan.scheduler.volume.VolumeDemand;
-import dev.kaptan.scheduler.volume.VolumeLookup;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
@@ -35,35 +35,35 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 class VolumeBindingTest {
-    private final ClusterState cluster = new ClusterState();
+    private final SchedulerCache cluster = new SchedulerCache();
 
     VolumeBindingTest() {
-        cluster.putNode(Nodes.labelled("a", Map.of("disk", "a")));
-        cluster.putNode(Nodes.labelled("b", Map.of("disk", "b")));
+        cluster.putNode(TestNodes.labelled("a", Map.of("disk", "a")));
+        cluster.putNode(TestNodes.labelled("b", Map.of("disk", "b")));
     }
 
     private static PodInfo using(String pod) {
-        return Pods.rules(
-                Pods.pod(pod),
-                new PlacementRules(
+        return TestPods.rules(
+                TestPods.pod(pod),
+                new SchedulingConstraints(
                         Map.of(),
                         null,
                         List.of(),
                         List.of(),
-                        Neighbours.ANY,
-                        List.of(new ClaimUse("c", false))));
+                        PodAffinityTerms.ANY,
+                        List.of(new VolumeClaimReference("c", false))));
     }
 
-    private Decision decide(VolumeDemand demand) {
+    private ScheduleResult decide(VolumeRequirements demand) {
         return decide(asked -> demand);
     }
 
-    private Decision decide(VolumeLookup volumes) {
+    private ScheduleResult decide(VolumeLookup volumes) {
         PodInfo pod = using("p");
-        return new Placement(
+        return new SchedulingAlgorithm(
                         StandardPlugins.filters(volumes),
                         StandardPlugins.scores(),
-                        Sampling.ADAPTIVE,
+                        NodeSampling.ADAPTIVE,
                         new SplittableRandom(1))
                 .decide(pod, cluster.snapshotFor(pod));
     }
@@ -112,33 +112,33 @@ class VolumeBindingTest {
                 .build();
     }
 
-    private static VolumeDemand delayed(
+    private static VolumeRequirements delayed(
             PersistentVolumeClaim claim, String provisioner, PersistentVolume... volumes) {
         var local =
                 new StorageClassBuilder()
                         .withProvisioner(provisioner)
                         .withVolumeBindingMode("WaitForFirstConsumer")
                         .build();
-        return new VolumeDemand(
+        return new VolumeRequirements(
                 null,
                 List.of(),
                 List.of(),
-                List.of(new DelayedClaim(claim, local, List.of(volumes), node -> true)));
+                List.of(new DelayedBindingClaim(claim, local, List.of(volumes), node -> true)));
     }
 
-    private static String nodeOf(Decision decision) {
-        return ((Decision.Place) decision).nodeName();
+    private static String nodeOf(ScheduleResult decision) {
+        return ((ScheduleResult.Scheduled) decision).nodeName();
     }
 
-    private static String why(Decision decision) {
-        return ((Decision.Nowhere) decision).diagnosis().message();
+    private static String why(ScheduleResult decision) {
+        return ((ScheduleResult.Unschedulable) decision).diagnosis().message();
     }
 
     @Test
     void saysOnceWhatIsWrongWithAClaimAndWaitsForStorage() {
         var decision =
                 decide(
-                        new VolumeDemand(
+                        new VolumeRequirements(
                                 "pod has unbound immediate PersistentVolumeClaims",
                                 List.of(),
                                 List.of(),
@@ -147,7 +147,7 @@ class VolumeBindingTest {
                 .isEqualTo(
                         "0/2 nodes are available: pod has unbound immediate"
                                 + " PersistentVolumeClaims.");
-        assertThat(((Decision.Nowhere) decision).diagnosis().helpedBy())
+        assertThat(((ScheduleResult.Unschedulable) decision).diagnosis().helpedBy())
                 .contains(ClusterEvent.STORAGE_CHANGED);
     }
 
@@ -156,12 +156,12 @@ class VolumeBindingTest {
         var terms =
                 Objects.requireNonNull(
                         NodeSelectors.terms(on("b", "1Gi").getSpec().getNodeAffinity()));
-        assertThat(nodeOf(decide(new VolumeDemand(null, List.of(terms), List.of(), List.of()))))
+        assertThat(nodeOf(decide(new VolumeRequirements(null, List.of(terms), List.of(), List.of()))))
                 .isEqualTo("b");
         var gone =
                 Objects.requireNonNull(
                         NodeSelectors.terms(on("x", "1Gi").getSpec().getNodeAffinity()));
-        assertThat(why(decide(new VolumeDemand(null, List.of(gone), List.of(), List.of()))))
+        assertThat(why(decide(new VolumeRequirements(null, List.of(gone), List.of(), List.of()))))
                 .isEqualTo(
                         "0/2 nodes are available: 2 node(s) didn't match PersistentVolume's node"
                                 + " affinity.");
@@ -183,8 +183,8 @@ class VolumeBindingTest {
         var exclusive =
                 new VolumeLookup() {
                     @Override
-                    public VolumeDemand of(PodInfo pod) {
-                        return new VolumeDemand(null, List.of(), List.of(), List.of());
+                    public VolumeRequirements of(PodInfo pod) {
+                        return new VolumeRequirements(null, List.of(), List.of(), List.of());
                     }
 
                     @Override
@@ -192,7 +192,7 @@ class VolumeBindingTest {
                         return Set.of("c");
                     }
                 };
-        assertThat(decide(exclusive)).isInstanceOf(Decision.Place.class);
+        assertThat(decide(exclusive)).isInstanceOf(ScheduleResult.Scheduled.class);
         cluster.assume(using("first"), "a");
         assertThat(why(decide(exclusive)))
                 .isEqualTo(

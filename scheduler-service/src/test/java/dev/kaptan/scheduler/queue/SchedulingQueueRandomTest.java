@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.queue;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.scheduler.ManualClock;
-import dev.kaptan.scheduler.Pods;
+import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.PodInfo;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +25,7 @@ class SchedulingQueueRandomTest {
     private static final int NAMES = 30;
 
     private final ManualClock clock = new ManualClock();
-    private final SchedulingQueue queue = new SchedulingQueue(clock, BackOff.STANDARD);
+    private final SchedulingQueue queue = new SchedulingQueue(clock, PodBackoff.STANDARD);
     private final Set<String> wanted = new LinkedHashSet<>();
     private final List<String> inFlight = new ArrayList<>();
     private SplittableRandom random;
@@ -52,9 +52,9 @@ class SchedulingQueueRandomTest {
     }
 
     private void put() {
-        PodInfo pod = Pods.priority(Pods.pod("p" + random.nextInt(NAMES)), random.nextInt(3));
+        PodInfo pod = TestPods.priority(TestPods.pod("p" + random.nextInt(NAMES)), random.nextInt(3));
         boolean gate = random.nextInt(5) == 0 && !wanted.contains(pod.uid());
-        queue.put(gate ? Pods.gated(pod, "g") : pod);
+        queue.put(gate ? TestPods.gated(pod, "g") : pod);
         wanted.add(pod.uid());
     }
 
@@ -109,7 +109,7 @@ class SchedulingQueueRandomTest {
 
     private void assertEverythingComesOutInTheEnd() {
         inFlight.forEach(queue::retry);
-        wanted.forEach(uid -> queue.put(Pods.pod(uid.substring("uid-".length()))));
+        wanted.forEach(uid -> queue.put(TestPods.pod(uid.substring("uid-".length()))));
         clock.pass(Duration.ofMinutes(6));
         var out = new LinkedHashSet<String>();
         for (QueuedPod pod = queue.poll(); pod != null; pod = queue.poll()) {

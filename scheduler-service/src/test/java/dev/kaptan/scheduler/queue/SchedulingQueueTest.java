@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.queue;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.scheduler.ManualClock;
-import dev.kaptan.scheduler.Pods;
+import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.PodInfo;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.Test;
 
@@ -17,13 +17,13 @@ class SchedulingQueueTest {
     private static final Set<ClusterEvent> ROOM = Set.of(ClusterEvent.POD_FREED);
 
     private final ManualClock clock = new ManualClock();
-    private final SchedulingQueue queue = new SchedulingQueue(clock, BackOff.STANDARD);
+    private final SchedulingQueue queue = new SchedulingQueue(clock, PodBackoff.STANDARD);
 
     @Test
     void handsOutTheHighestPriorityFirstAndEqualsInOrderOfArrival() {
-        queue.put(Pods.pod("first"));
-        queue.put(Pods.pod("second"));
-        queue.put(Pods.priority(Pods.pod("urgent"), 1000));
+        queue.put(TestPods.pod("first"));
+        queue.put(TestPods.pod("second"));
+        queue.put(TestPods.priority(TestPods.pod("urgent"), 1000));
         assertThat(pollName()).isEqualTo("urgent");
         assertThat(pollName()).isEqualTo("first");
         assertThat(pollName()).isEqualTo("second");
@@ -57,7 +57,7 @@ class SchedulingQueueTest {
 
     @Test
     void theBackOffDoublesFromOneSecondToTen() {
-        queue.put(Pods.pod("a"));
+        queue.put(TestPods.pod("a"));
         for (int seconds : new int[] {1, 2, 4, 8, 10, 10}) {
             assertThat(pollName()).isEqualTo("a");
             queue.retry("uid-a");
@@ -68,7 +68,7 @@ class SchedulingQueueTest {
 
     @Test
     void anEventDuringTheAttemptIsNotMissed() {
-        queue.put(Pods.pod("a"));
+        queue.put(TestPods.pod("a"));
         queue.poll();
         queue.happened(ClusterEvent.POD_FREED);
         queue.unschedulable("uid-a", ROOM);
@@ -77,7 +77,7 @@ class SchedulingQueueTest {
 
     @Test
     void anEventBeforeTheAttemptWasSeenByIt() {
-        queue.put(Pods.pod("a"));
+        queue.put(TestPods.pod("a"));
         queue.happened(ClusterEvent.POD_FREED);
         queue.poll();
         queue.unschedulable("uid-a", ROOM);
@@ -94,17 +94,17 @@ class SchedulingQueueTest {
 
     @Test
     void aGatedPodWaitsForItsLastGate() {
-        queue.put(Pods.gated(Pods.pod("a"), "quota", "audit"));
-        queue.put(Pods.gated(Pods.pod("a"), "quota"));
+        queue.put(TestPods.gated(TestPods.pod("a"), "quota", "audit"));
+        queue.put(TestPods.gated(TestPods.pod("a"), "quota"));
         assertThat(queue.poll()).isNull();
         assertThat(queue.sizes()).isEqualTo(new QueueSizes(0, 0, 0, 1));
-        queue.put(Pods.pod("a"));
+        queue.put(TestPods.pod("a"));
         assertThat(pollName()).isEqualTo("a");
     }
 
     @Test
     void aPodDeletedWhileItWasTriedDoesNotComeBack() {
-        queue.put(Pods.pod("a"));
+        queue.put(TestPods.pod("a"));
         queue.poll();
         queue.remove("uid-a");
         queue.unschedulable("uid-a", ROOM);
@@ -114,10 +114,10 @@ class SchedulingQueueTest {
 
     @Test
     void aPodThatNowAsksForLessIsTriedAgain() {
-        queue.put(Pods.asking(Pods.pod("a"), 9000, 0));
+        queue.put(TestPods.asking(TestPods.pod("a"), 9000, 0));
         queue.poll();
         queue.unschedulable("uid-a", ROOM);
-        queue.put(Pods.asking(Pods.pod("a"), 1000, 0));
+        queue.put(TestPods.asking(TestPods.pod("a"), 1000, 0));
         clock.pass(Duration.ofSeconds(1));
         assertThat(queue.poll().pod().demand().requests().cpuMillis()).isEqualTo(1000);
     }
@@ -130,7 +130,7 @@ class SchedulingQueueTest {
     }
 
     private PodInfo parked(String name) {
-        PodInfo pod = Pods.pod(name);
+        PodInfo pod = TestPods.pod(name);
         queue.put(pod);
         queue.poll();
         queue.unschedulable(pod.uid(), ROOM);

@@ -1,10 +1,10 @@
 package dev.kaptan.scheduler.reader;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.scheduler.model.HostPort;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.Requirement;
+import dev.kaptan.scheduler.model.SelectorRequirement;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -91,7 +91,7 @@ class PodReaderTest {
                         """);
         assertThat(pod.rules().nodeSelector()).containsEntry("disk", "ssd");
         assertThat(pod.rules().requiredTerms().getFirst().expressions())
-                .containsExactly(new Requirement("cores", Requirement.Operator.GT, Set.of("4")));
+                .containsExactly(new SelectorRequirement("cores", SelectorRequirement.Operator.GT, Set.of("4")));
         assertThat(pod.rules().requiredTerms().getFirst().fields()).hasSize(1);
         assertThat(pod.rules().preferredTerms().getFirst().weight()).isEqualTo(7);
         assertThat(pod.rules().tolerations()).hasSize(1);

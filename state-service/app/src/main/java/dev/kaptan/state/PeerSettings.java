@@ -33,13 +33,13 @@ final class PeerSettings {
         return List.of(new RatisSettings.Peer(properties.name(), ownAddress(properties)));
     }
 
-    static RatisSettings.@Nullable Transport transport(StateProperties properties) {
+    static RatisSettings.@Nullable TransportSettings transport(StateProperties properties) {
         var listen = properties.peerListen();
         if (listen == null) {
             return null;
         }
-        return new RatisSettings.Transport(
-                Settings.address("peer-listen", listen), tls(properties.peerTls()));
+        return new RatisSettings.TransportSettings(
+                SettingsFactory.address("peer-listen", listen), tls(properties.peerTls()));
     }
 
     private static List<RatisSettings.Peer> several(StateProperties properties, String initial) {
@@ -94,7 +94,7 @@ final class PeerSettings {
         if (listen == null) {
             return NOWHERE;
         }
-        var address = Settings.address("peer-listen", listen);
+        var address = SettingsFactory.address("peer-listen", listen);
         if (!address.isUnresolved() && address.getAddress().isAnyLocalAddress()) {
             throw bad(
                     "is missing; as peer-listen is every address, say at which one peers reach"
@@ -109,9 +109,9 @@ final class PeerSettings {
             return null;
         }
         return new RatisSettings.PeerTls(
-                Settings.readable("peer-tls.certificate", tls.certificate(), ALL_OR_NONE),
-                Settings.readable("peer-tls.key", tls.key(), ALL_OR_NONE),
-                Settings.readable("peer-tls.ca", tls.ca(), ALL_OR_NONE));
+                SettingsFactory.readable("peer-tls.certificate", tls.certificate(), ALL_OR_NONE),
+                SettingsFactory.readable("peer-tls.key", tls.key(), ALL_OR_NONE),
+                SettingsFactory.readable("peer-tls.ca", tls.ca(), ALL_OR_NONE));
     }
 
     private static InvalidSettingException notAMember(String item) {

@@ -1,7 +1,7 @@
 package dev.kaptan.state;
 
-import dev.kaptan.service.AddressCache;
-import dev.kaptan.service.HeapKeeper;
+import dev.kaptan.service.HeapShrinker;
+import dev.kaptan.service.JvmDnsCache;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringBootConfiguration;
@@ -61,12 +61,12 @@ public class StateApplication {
 
     /** Runs until the JVM is stopped; a start that fails is one line and exit code 1. */
     public static void main(String... args) {
-        AddressCache.shorten();
+        JvmDnsCache.shorten();
         try {
             application().registerShutdownHook(true).run(args);
-            HeapKeeper.start();
+            HeapShrinker.start();
         } catch (RuntimeException e) {
-            System.err.println("state-service: " + StartFailure.describe(e));
+            System.err.println("state-service: " + StartupFailureMessage.describe(e));
             System.exit(1);
         }
     }
@@ -89,7 +89,7 @@ public class StateApplication {
                     .registerShutdownHook(false)
                     .run(args);
         } catch (RuntimeException e) {
-            throw new IllegalStateException(StartFailure.describe(e), e);
+            throw new IllegalStateException(StartupFailureMessage.describe(e), e);
         }
     }
 

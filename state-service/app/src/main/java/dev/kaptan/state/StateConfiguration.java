@@ -1,14 +1,14 @@
 package dev.kaptan.state;
 
-import dev.kaptan.service.http.KeepAlive;
-import dev.kaptan.service.http.RequestThreads;
-import dev.kaptan.service.meter.ProcessMeters;
-import dev.kaptan.state.node.Engine;
+import dev.kaptan.service.http.RequestThreadPools;
+import dev.kaptan.service.http.TcpKeepAlive;
+import dev.kaptan.service.metrics.ProcessMetrics;
 import dev.kaptan.state.node.RatisEngine;
 import dev.kaptan.state.node.StateNode;
-import dev.kaptan.state.ratis.ClusterRefusedException;
-import dev.kaptan.state.ratis.OtherClusterException;
-import dev.kaptan.state.ratis.PeerPortTakenException;
+import dev.kaptan.state.node.StorageEngine;
+import dev.kaptan.state.ratis.ClusterMismatchException;
+import dev.kaptan.state.ratis.JoinRejectedException;
+import dev.kaptan.state.ratis.PeerPortInUseException;
 import dev.kaptan.state.ratis.ReplayStalledException;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -41,19 +41,19 @@ class StateConfiguration {
         try {
             return new StateNode(
                     engine(properties, environment, progress.getIfAvailable(() -> message -> {})),
-                    Settings.grpc(properties),
-                    Settings.retention(properties),
+                    SettingsFactory.grpc(properties),
+                    SettingsFactory.retention(properties),
                     meters::scrape);
         } catch (IOException e) {
             throw advice(properties, e);
         }
     }
 
-    private static Engine engine(
+    private static StorageEngine engine(
             StateProperties properties, Environment environment, StartupProgress progress) {
         return properties.engine().equalsIgnoreCase(StateProperties.RATIS)
-                ? new RatisEngine(Settings.log(properties), progress::report)
-                : EnginePlugin.named(properties.engine())
+                ? new RatisEngine(SettingsFactory.log(properties), progress::report)
+                : StorageEnginePlugin.named(properties.engine())
                         .engine(properties, Binder.get(environment));
     }
 
@@ -61,8 +61,8 @@ class StateConfiguration {
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> patientServer() {
         return factory -> {
-            factory.setThreadPool(RequestThreads.unbounded("http"));
-            factory.addServerCustomizers(KeepAlive::of);
+            factory.setThreadPool(RequestThreadPools.unbounded("http"));
+            factory.addServerCustomizers(TcpKeepAlive::of);
         };
     }
 
@@ -79,25 +79,25 @@ class StateConfiguration {
     }
 
     @Bean(destroyMethod = "close")
-    StateMeters stateMeters(StateNode node) {
-        return new StateMeters(node);
+    EtcdMetrics stateMeters(StateNode node) {
+        return new EtcdMetrics(node);
     }
 
     @Bean
-    ProcessMeters processMeters() {
-        return new ProcessMeters();
+    ProcessMetrics processMeters() {
+        return new ProcessMetrics();
     }
 
     private static InvalidSettingException advice(StateProperties properties, IOException failure) {
-        if (failure instanceof PeerPortTakenException) {
+        if (failure instanceof PeerPortInUseException) {
             return new InvalidSettingException(
                     "peer-listen", failure.getMessage() + "; choose another port", failure);
         }
-        if (failure instanceof OtherClusterException) {
+        if (failure instanceof ClusterMismatchException) {
             return new InvalidSettingException(
                     "cluster-token", String.valueOf(failure.getMessage()), failure);
         }
-        if (failure instanceof ClusterRefusedException) {
+        if (failure instanceof JoinRejectedException) {
             return new InvalidSettingException(
                     "initial-cluster", String.valueOf(failure.getMessage()), failure);
         }

@@ -10,19 +10,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of the state service; {@link Settings} converts them for each part.
- *
- * @param engine what keeps the data: {@code ratis}, a Raft log on this machine's disk, or the name
- *     of an {@link EnginePlugin}
+ * The settings of the state service; {@link SettingsFactory} converts them for each part.
+ * @param engine what keeps the data: {@code ratis}, a Raft log on this machine's disk, or the name of an {@link StorageEnginePlugin}
  * @param dataDir directory of the log and the snapshots
  * @param listen {@code host:port} for clients
  * @param name this member's name
  * @param clusterToken distinguishes clusters on the same network
  * @param peerListen {@code host:port} for other members; a member without it always runs alone
- * @param initialCluster the first members, {@code name=http://host:port,...}, including this one;
- *     by default only this one
- * @param initialClusterState whether the cluster is new or this member joins an existing one;
- *     ignored once the directory holds data
+ * @param initialCluster the first members, {@code name=http://host:port,...}, including this one; by default only this one
+ * @param initialClusterState whether the cluster is new or this member joins an existing one; ignored once the directory holds data
  * @param advertiseClientUrls where clients reach this member, if not at {@code listen}
  * @param historyRetention how long old versions stay readable; 0s: until a client compacts
  * @param historyRevisions how many revisions stay readable; 0: no limit
@@ -30,12 +26,9 @@ import java.util.List;
  * @param segmentSize size of a log file, allocated at once
  * @param snapshotEvery minimum of logged bytes between two snapshots
  * @param requestTimeout how long a write may take
- * @param quota heap for keys and history before writes are refused; 0: 2 GB, or 60 % of the heap if
- *     that is less
- * @param watchProgressInterval interval of progress notifications for idle watches that requested
- *     them
- * @param inProcessName also serves clients of this JVM under this name, without a network and with
- *     the rights of root
+ * @param quota heap for keys and history before writes are refused; 0: 2 GB, or 60 % of the heap if that is less
+ * @param watchProgressInterval interval of progress notifications for idle watches that requested them
+ * @param inProcessName also serves clients of this JVM under this name, without a network and with the rights of root
  */
 @ConfigurationProperties("kaptan.state")
 public record StateProperties(

@@ -1,12 +1,12 @@
 package dev.kaptan.state;
 
+import dev.kaptan.etcd.api.KVGrpc;
+import dev.kaptan.etcd.api.PutRequest;
+import dev.kaptan.etcd.api.RangeRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
-import dev.kaptan.etcd.api.KVGrpc;
-import dev.kaptan.etcd.api.PutRequest;
-import dev.kaptan.etcd.api.RangeRequest;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;

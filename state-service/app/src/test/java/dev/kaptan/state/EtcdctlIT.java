@@ -1,8 +1,8 @@
 package dev.kaptan.state;
 
+import dev.kaptan.state.node.StateNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.node.StateNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

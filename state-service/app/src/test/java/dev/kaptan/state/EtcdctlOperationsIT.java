@@ -1,10 +1,10 @@
 package dev.kaptan.state;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.state.Etcdctl.Release;
 import dev.kaptan.state.backup.BackupFile;
-import dev.kaptan.state.node.TestNode;
+import dev.kaptan.state.node.TestStateNode;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -32,13 +32,13 @@ class EtcdctlOperationsIT {
     private static final String ROOT = "--user=root:r";
 
     private Path directory;
-    private TestNode node;
+    private TestStateNode node;
     private Etcdctl client;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         directory = folder;
-        node = TestNode.start(Files.createDirectory(directory.resolve("data")));
+        node = TestStateNode.start(Files.createDirectory(directory.resolve("data")));
     }
 
     @AfterAll
@@ -168,7 +168,7 @@ class EtcdctlOperationsIT {
     void disarmsTheAlarmOfAStoreThatWasFull(Release chosen) throws Exception {
         chosen.require();
         var data = Files.createDirectory(directory.resolve("full-" + chosen));
-        try (var full = TestNode.start(data, TestNode.QUOTA_BYTES)) {
+        try (var full = TestStateNode.start(data, TestStateNode.QUOTA_BYTES)) {
             var small = new Etcdctl(chosen, "--endpoints=127.0.0.1:" + full.node().port());
             var megabyte = "x".repeat(1 << 20);
             int written = 0;

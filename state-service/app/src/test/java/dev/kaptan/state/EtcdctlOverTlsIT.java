@@ -1,9 +1,9 @@
 package dev.kaptan.state;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.state.Etcdctl.Release;
 import dev.kaptan.state.node.StateNode;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

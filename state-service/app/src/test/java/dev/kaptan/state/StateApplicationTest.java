@@ -1,10 +1,10 @@
 package dev.kaptan.state;
 
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.node.StateNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.node.StateNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,7 +47,7 @@ class StateApplicationTest {
 
     @Test
     void publishesMetersUnderEtcdsNames() throws Exception {
-        service.getBean(StateNode.class).store().execute(new Command.LeaseGrant(1, 60));
+        service.getBean(StateNode.class).store().execute(new StoreCommand.LeaseGrant(1, 60));
         assertThat(get("/metrics"))
                 .contains("etcd_server_has_leader 1.0")
                 .contains("etcd_debugging_mvcc_current_revision 1.0")

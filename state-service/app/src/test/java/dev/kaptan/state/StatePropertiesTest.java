@@ -1,10 +1,10 @@
 package dev.kaptan.state;
 
+import dev.kaptan.state.grpc.GrpcSettings;
+import dev.kaptan.state.ratis.RatisSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.grpc.GrpcSettings;
-import dev.kaptan.state.ratis.RatisSettings;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,14 +72,14 @@ class StatePropertiesTest {
     void saysWhichPropertyIsBadAndWhatToPutThere(String property, String value, String message) {
         assertThatExceptionOfType(BindException.class)
                 .isThrownBy(() -> bind(Map.of("kaptan.state." + property, value)))
-                .extracting(StartFailure::describe)
+                .extracting(StartupFailureMessage::describe)
                 .isEqualTo(message);
     }
 
     @Test
     void saysWhichEnginesThereAre() {
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> EnginePlugin.named("paper"))
+                .isThrownBy(() -> StorageEnginePlugin.named("paper"))
                 .withMessageStartingWith(
                         "kaptan.state.engine: there is no engine 'paper' on the class path; use"
                                 + " ratis");
@@ -88,7 +88,7 @@ class StatePropertiesTest {
     @Test
     void wantsAHostAndAPort() {
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> Settings.grpc(bind(Map.of("kaptan.state.listen", "2379"))))
+                .isThrownBy(() -> SettingsFactory.grpc(bind(Map.of("kaptan.state.listen", "2379"))))
                 .withMessage(
                         "kaptan.state.listen: '2379' is no host:port; give one such as"
                                 + " 127.0.0.1:2379");
@@ -100,13 +100,13 @@ class StatePropertiesTest {
         var key = Files.createFile(directory.resolve("server.key"));
         var ca = Files.createFile(directory.resolve("ca.crt"));
         var properties = new HashMap<String, String>();
-        assertThat(Settings.grpc(bind(properties)).tls()).isNull();
+        assertThat(SettingsFactory.grpc(bind(properties)).tls()).isNull();
         properties.put("kaptan.state.tls.certificate", certificate.toString());
         properties.put("kaptan.state.tls.key", key.toString());
-        assertThat(Settings.grpc(bind(properties)).tls())
+        assertThat(SettingsFactory.grpc(bind(properties)).tls())
                 .isEqualTo(new GrpcSettings.Tls(certificate, key, null));
         properties.put("kaptan.state.tls.client-ca", ca.toString());
-        assertThat(Settings.grpc(bind(properties)).tls())
+        assertThat(SettingsFactory.grpc(bind(properties)).tls())
                 .isEqualTo(new GrpcSettings.Tls(certificate, key, ca));
     }
 
@@ -115,7 +115,7 @@ class StatePropertiesTest {
     void saysWhatTlsLacks(String given, String lacking, @TempDir Path directory) throws Exception {
         var file = Files.createFile(directory.resolve("file")).toString();
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> Settings.grpc(bind(Map.of("kaptan.state.tls." + given, file))))
+                .isThrownBy(() -> SettingsFactory.grpc(bind(Map.of("kaptan.state.tls." + given, file))))
                 .withMessage(
                         "kaptan.state.tls."
                                 + lacking
@@ -133,7 +133,7 @@ class StatePropertiesTest {
                 .forEach(name -> properties.put("kaptan.state.tls." + name, file));
         properties.put("kaptan.state.tls." + empty, "");
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> Settings.grpc(bind(properties)))
+                .isThrownBy(() -> SettingsFactory.grpc(bind(properties)))
                 .withMessageStartingWith("kaptan.state.tls." + empty + ": ");
     }
 
@@ -156,7 +156,7 @@ class StatePropertiesTest {
     void wantsADirectory(@TempDir Path directory) throws Exception {
         var file = Files.createFile(directory.resolve("file")).toString();
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> Settings.log(bind(Map.of("kaptan.state.data-dir", file))))
+                .isThrownBy(() -> SettingsFactory.log(bind(Map.of("kaptan.state.data-dir", file))))
                 .withMessageStartingWith(
                         "kaptan.state.data-dir: cannot make the directory " + file);
     }
@@ -198,7 +198,7 @@ class StatePropertiesTest {
                         new RatisSettings.Peer("b", "10.0.0.2:2380"));
         assertThat(PeerSettings.transport(properties))
                 .isEqualTo(
-                        new RatisSettings.Transport(new InetSocketAddress("0.0.0.0", 2380), null));
+                        new RatisSettings.TransportSettings(new InetSocketAddress("0.0.0.0", 2380), null));
     }
 
     private static StateProperties bind(Map<String, String> properties) {

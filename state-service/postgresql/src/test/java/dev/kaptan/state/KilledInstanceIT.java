@@ -1,14 +1,14 @@
 package dev.kaptan.state;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.state.postgres.NeedsPostgres;
 import dev.kaptan.state.postgres.PostgresServer;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -41,7 +41,7 @@ class KilledInstanceIT {
     private @TempDir Path directory;
     private volatile boolean enough;
 
-    private record Running(Process process, ManagedChannel channel) {
+    private record InstanceProcess(Process process, ManagedChannel channel) {
         void kill() throws InterruptedException {
             process.destroyForcibly().waitFor();
             channel.shutdownNow();
@@ -73,7 +73,7 @@ class KilledInstanceIT {
         }
     }
 
-    private void write(Running instance, String prefix) {
+    private void write(InstanceProcess instance, String prefix) {
         var kv = KVGrpc.newBlockingStub(instance.channel);
         try {
             for (int i = 0; !enough; i++) {
@@ -91,7 +91,7 @@ class KilledInstanceIT {
         }
     }
 
-    private void assertEverythingThere(Running instance) {
+    private void assertEverythingThere(InstanceProcess instance) {
         var kv = KVGrpc.newBlockingStub(instance.channel);
         assertThat(acknowledged).isNotEmpty();
         assertThat(acknowledged.values()).doesNotHaveDuplicates();
@@ -110,7 +110,7 @@ class KilledInstanceIT {
         assertThat(acknowledged).hasSizeGreaterThanOrEqualTo(count);
     }
 
-    private static void awaitAnswer(Running instance) throws InterruptedException {
+    private static void awaitAnswer(InstanceProcess instance) throws InterruptedException {
         var probe = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("x")).build();
         for (int attempt = 0; attempt < 600; attempt++) {
             assertThat(instance.process.isAlive()).as("the service runs").isTrue();
@@ -127,7 +127,7 @@ class KilledInstanceIT {
         throw new AssertionError("the service does not answer within a minute");
     }
 
-    private Running start(String name) throws IOException {
+    private InstanceProcess start(String name) throws IOException {
         int port = FreePort.any();
         var command =
                 new ArrayList<>(
@@ -146,7 +146,7 @@ class KilledInstanceIT {
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve(name + ".log").toFile())
                         .start();
-        return new Running(
+        return new InstanceProcess(
                 process,
                 ManagedChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build());
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.architecture;
 
+import dev.kaptan.service.concurrent.BlockingIoThreads;
+import dev.kaptan.service.http.CleanShutdownConnector;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
@@ -14,8 +16,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
-import dev.kaptan.service.concurrent.WaitingThreads;
-import dev.kaptan.service.http.ClientConnector;
 
 import org.eclipse.jetty.server.ServerConnector;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,8 +41,8 @@ class DependencyRulesTest {
         "dev.kaptan.state..",
         "dev.kaptan.gateway.etcd..",
         "dev.kaptan.etcd..",
-        "dev.kaptan.proof..",
-        "dev.kaptan.standalone.members..",
+        "dev.kaptan.robustness..",
+        "dev.kaptan.cli.members..",
         "dev.kaptan.benchmarks.."
     };
 
@@ -105,7 +105,7 @@ class DependencyRulesTest {
     void librariesOfTestsTakeThreadsThatMayWaitOnJava21() {
         noClasses()
                 .that(resideInAnyPackage(LOADED_BY_TESTS))
-                .and(not(equivalentTo(WaitingThreads.class)))
+                .and(not(equivalentTo(BlockingIoThreads.class)))
                 .should()
                 .accessTargetWhere(describe("makes virtual threads", this::makesVirtualThreads))
                 .because(
@@ -148,7 +148,7 @@ class DependencyRulesTest {
                 .that(not(resideInAnyPackage(SPEAKING_ETCD)))
                 .and(not(resideInAnyPackage("dev.kaptan.runtime.cri..", "dev.kaptan.cri..")))
                 .and(not(resideInAnyPackage("dev.kaptan.gateway.kms..", "dev.kaptan.kms..")))
-                .and(not(resideInAPackage("dev.kaptan.agent.action..")))
+                .and(not(resideInAPackage("dev.kaptan.agent.handler..")))
                 .and(not(resideInAnyPackage(SPEAKING_TO_DRIVERS)))
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.grpc.."))
@@ -193,7 +193,7 @@ class DependencyRulesTest {
     @Test
     void theProofKnowsNothingOfWhatItProves() {
         noClasses()
-                .that(resideInAPackage("dev.kaptan.proof.."))
+                .that(resideInAPackage("dev.kaptan.robustness.."))
                 .should()
                 .dependOnClassesThat(resideInAPackage("dev.kaptan.state.."))
                 .because("a real etcd must be able to take its place")
@@ -229,7 +229,7 @@ class DependencyRulesTest {
     @Test
     void noServerForgetsItsClients() {
         noClasses()
-                .that(not(equivalentTo(ClientConnector.class)))
+                .that(not(equivalentTo(CleanShutdownConnector.class)))
                 .should()
                 .callConstructorWhere(
                         describe(

@@ -38,7 +38,7 @@ class FormatTest {
             }
         }
         assertThat(unformatted)
-                .as("rewrite with: mvn -pl architecture test -Dkaptan.rewrite=format")
+                .as("rewrite with: mvn -pl testing/architecture test -Dkaptan.rewrite=format")
                 .isEmpty();
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 /** The Java sources of every module, and only those. */
 final class SourceTree {
 
-    static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+    static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
 
     private SourceTree() {}
 

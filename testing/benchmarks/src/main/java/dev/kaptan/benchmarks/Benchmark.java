@@ -10,5 +10,5 @@ public interface Benchmark {
     String summary();
 
     /** Measures, printing progress to standard error; cleans up whatever it made. */
-    Report run(Arguments arguments) throws Exception;
+    BenchmarkReport run(BenchmarkArguments arguments) throws Exception;
 }

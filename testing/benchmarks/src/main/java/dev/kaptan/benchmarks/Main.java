@@ -1,27 +1,27 @@
 package dev.kaptan.benchmarks;
 
-import dev.kaptan.benchmarks.etcd.EtcdStores;
-import dev.kaptan.benchmarks.kubernetes.AdmissionCost;
-import dev.kaptan.benchmarks.kubernetes.ApiThroughput;
-import dev.kaptan.benchmarks.kubernetes.GetsBesideOpenApi;
-import dev.kaptan.benchmarks.kubernetes.GetsBesideWatches;
-import dev.kaptan.benchmarks.kubernetes.JobsAtRest;
-import dev.kaptan.benchmarks.kubernetes.ListNamespace;
-import dev.kaptan.benchmarks.kubernetes.MemoryOfObjects;
-import dev.kaptan.benchmarks.kubernetes.OidcUsers;
-import dev.kaptan.benchmarks.kubernetes.PodsBesideDocker;
-import dev.kaptan.benchmarks.kubernetes.PolicyCost;
-import dev.kaptan.benchmarks.kubernetes.ScheduleDeployment;
-import dev.kaptan.benchmarks.kubernetes.SecretsBesideConfigMaps;
-import dev.kaptan.benchmarks.network.IngressRequests;
-import dev.kaptan.benchmarks.network.ServiceNames;
-import dev.kaptan.benchmarks.network.ServiceTable;
-import dev.kaptan.benchmarks.network.ServiceTraffic;
-import dev.kaptan.benchmarks.process.IdleProcess;
-import dev.kaptan.benchmarks.process.Startup;
-import dev.kaptan.benchmarks.scheduler.SchedulerLoop;
-import dev.kaptan.benchmarks.servers.TwoServers;
-import dev.kaptan.benchmarks.testing.TestClasses;
+import dev.kaptan.benchmarks.etcd.EtcdBenchmark;
+import dev.kaptan.benchmarks.kubernetes.AdmissionCostBenchmark;
+import dev.kaptan.benchmarks.kubernetes.AdmissionPolicyBenchmark;
+import dev.kaptan.benchmarks.kubernetes.ApiThroughputBenchmark;
+import dev.kaptan.benchmarks.kubernetes.DeploymentSchedulingBenchmark;
+import dev.kaptan.benchmarks.kubernetes.IdleJobsBenchmark;
+import dev.kaptan.benchmarks.kubernetes.IdleWatchBenchmark;
+import dev.kaptan.benchmarks.kubernetes.NamespaceListBenchmark;
+import dev.kaptan.benchmarks.kubernetes.ObjectMemoryBenchmark;
+import dev.kaptan.benchmarks.kubernetes.OidcUserMemoryBenchmark;
+import dev.kaptan.benchmarks.kubernetes.OpenApiInterferenceBenchmark;
+import dev.kaptan.benchmarks.kubernetes.PodStartupBenchmark;
+import dev.kaptan.benchmarks.kubernetes.SecretEncryptionBenchmark;
+import dev.kaptan.benchmarks.network.IngressProxyBenchmark;
+import dev.kaptan.benchmarks.network.ServiceDnsBenchmark;
+import dev.kaptan.benchmarks.network.ServiceRulesBenchmark;
+import dev.kaptan.benchmarks.network.ServiceTrafficBenchmark;
+import dev.kaptan.benchmarks.process.IdleProcessBenchmark;
+import dev.kaptan.benchmarks.process.StartupBenchmark;
+import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
+import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
+import dev.kaptan.benchmarks.testing.JunitStartupBenchmark;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,33 +29,33 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** {@code benchmarks/run NAME --argument=value ...} */
+/** {@code testing/benchmarks/run NAME --argument=value ...} */
 public final class Main {
 
     private static final List<Benchmark> ALL =
             List.of(
-                    new ScheduleDeployment(),
-                    new ListNamespace(),
-                    new ApiThroughput(),
-                    new TwoServers(),
-                    new GetsBesideWatches(),
-                    new GetsBesideOpenApi(),
-                    new MemoryOfObjects(),
-                    new SecretsBesideConfigMaps(),
-                    new AdmissionCost(),
-                    new PolicyCost(),
-                    new OidcUsers(),
-                    new JobsAtRest(),
-                    new PodsBesideDocker(),
-                    new IdleProcess(),
-                    new Startup(),
-                    new EtcdStores(),
-                    new SchedulerLoop(),
-                    new TestClasses(),
-                    new ServiceTable(),
-                    new ServiceNames(),
-                    new ServiceTraffic(),
-                    new IngressRequests());
+                    new DeploymentSchedulingBenchmark(),
+                    new NamespaceListBenchmark(),
+                    new ApiThroughputBenchmark(),
+                    new ApiServerComparisonBenchmark(),
+                    new IdleWatchBenchmark(),
+                    new OpenApiInterferenceBenchmark(),
+                    new ObjectMemoryBenchmark(),
+                    new SecretEncryptionBenchmark(),
+                    new AdmissionCostBenchmark(),
+                    new AdmissionPolicyBenchmark(),
+                    new OidcUserMemoryBenchmark(),
+                    new IdleJobsBenchmark(),
+                    new PodStartupBenchmark(),
+                    new IdleProcessBenchmark(),
+                    new StartupBenchmark(),
+                    new EtcdBenchmark(),
+                    new SchedulerLoopBenchmark(),
+                    new JunitStartupBenchmark(),
+                    new ServiceRulesBenchmark(),
+                    new ServiceDnsBenchmark(),
+                    new ServiceTrafficBenchmark(),
+                    new IngressProxyBenchmark());
 
     private Main() {}
 
@@ -90,16 +90,16 @@ public final class Main {
                 .map(one -> "  %-10s %s".formatted(one.name(), one.summary()))
                 .collect(
                         Collectors.joining(
-                                "\n", "benchmarks/run NAME [--argument=value ...]\n", ""));
+                                "\n", "testing/benchmarks/run NAME [--argument=value ...]\n", ""));
     }
 
     private static void measure(Benchmark benchmark, List<String> words) throws Exception {
-        var arguments = Arguments.parse(words.subList(1, words.size()));
-        Report report = benchmark.run(arguments);
-        System.out.println("`benchmarks/run " + String.join(" ", words) + "`");
+        var arguments = BenchmarkArguments.parse(words.subList(1, words.size()));
+        BenchmarkReport report = benchmark.run(arguments);
+        System.out.println("`testing/benchmarks/run " + String.join(" ", words) + "`");
         System.out.println();
         System.out.println(report.markdown());
-        System.out.println(Machine.description());
+        System.out.println(HostInfo.description());
         Set<String> unused = arguments.neverAsked();
         if (!unused.isEmpty()) {
             throw new IllegalArgumentException(benchmark.name() + " knows no " + unused);

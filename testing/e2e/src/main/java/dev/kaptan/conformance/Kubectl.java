@@ -28,7 +28,7 @@ final class Kubectl implements AutoCloseable {
         this.folder = folder;
     }
 
-    static Kubectl of(Cluster cluster) throws IOException {
+    static Kubectl of(ClusterFixture cluster) throws IOException {
         var kubectl = new Kubectl(Files.createTempDirectory("conformance"));
         Files.writeString(
                 kubectl.folder.resolve("kubeconfig"),
@@ -37,7 +37,7 @@ final class Kubectl implements AutoCloseable {
     }
 
     private static String kubeconfig(Config config, String namespace) {
-        ObjectNode json = Json.object().put("apiVersion", "v1").put("kind", "Config");
+        ObjectNode json = JsonTrees.object().put("apiVersion", "v1").put("kind", "Config");
         json.put("current-context", NAME);
         ObjectNode cluster = named(json, "clusters", "cluster");
         put(cluster, "server", config.getMasterUrl());
@@ -70,7 +70,7 @@ final class Kubectl implements AutoCloseable {
      * @param text standard output
      * @param errors standard error
      */
-    record Output(int code, String text, String errors) {}
+    record CommandOutput(int code, String text, String errors) {}
 
     /** Runs a command that must succeed, and returns its standard output. */
     String run(String... arguments) throws Exception {
@@ -79,12 +79,12 @@ final class Kubectl implements AutoCloseable {
 
     /** The same with a manifest, in YAML or JSON, on its standard input. */
     String feed(String input, String... arguments) throws Exception {
-        Output output = attempt(input, arguments);
+        CommandOutput output = attempt(input, arguments);
         Expect.same(0, output.code(), "the exit code of " + List.of(arguments) + " " + output);
         return output.text();
     }
 
-    Output attempt(String input, String... arguments) throws Exception {
+    CommandOutput attempt(String input, String... arguments) throws Exception {
         runs++;
         // kubectl 1.32 reads a manifest that starts with a brace as JSON.
         Path in = Files.writeString(file("in"), input.isEmpty() ? "" : "---\n" + input);
@@ -95,7 +95,7 @@ final class Kubectl implements AutoCloseable {
             process.destroyForcibly();
             throw new AssertionError("kubectl did not end: " + List.of(arguments));
         }
-        return new Output(process.exitValue(), Files.readString(text), Files.readString(errors));
+        return new CommandOutput(process.exitValue(), Files.readString(text), Files.readString(errors));
     }
 
     private Path file(String what) {

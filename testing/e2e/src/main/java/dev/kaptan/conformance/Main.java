@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 
 /** Examines the cluster that a kubeconfig leads to, and prints what passes. */
 @Command(
-        name = "conformance/run",
+        name = "testing/e2e/run",
         mixinStandardHelpOptions = true,
         description = "Runs tests of Kubernetes' conformance list on any cluster.")
 public final class Main implements Callable<Integer> {
@@ -53,14 +53,14 @@ public final class Main implements Callable<Integer> {
         try (var client = new KubernetesClientBuilder().withConfig(config).build()) {
             String run = UUID.randomUUID().toString().substring(0, 8);
             var results =
-                    new Suite(client, "conformance-" + run).run(chosen(), atATime, Main::tell);
-            System.out.print(Report.of(results));
-            return Report.isGood(results) ? 0 : 1;
+                    new ConformanceSuite(client, "conformance-" + run).run(chosen(), atATime, Main::tell);
+            System.out.print(ConformanceReport.of(results));
+            return ConformanceReport.isGood(results) ? 0 : 1;
         }
     }
 
     /** A long run shows that it goes on. */
-    private static void tell(Suite.Result result) {
+    private static void tell(ConformanceSuite.TestResult result) {
         System.err.printf(
                 "%s %s%n%s",
                 result.passed() ? "passed" : "FAILED",
@@ -70,7 +70,7 @@ public final class Main implements Callable<Integer> {
 
     private List<String> chosen() {
         var ofArea = ConformanceList.areas().getOrDefault(area, List.of());
-        return Suite.sentences().stream()
+        return ConformanceSuite.sentences().stream()
                 .filter(sentence -> area.isEmpty() || ofArea.contains(sentence))
                 .filter(sentence -> matches.stream().anyMatch(sentence::contains))
                 .toList();

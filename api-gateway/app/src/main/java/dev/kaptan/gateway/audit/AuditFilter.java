@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.store.StoreException;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.Call;
-import dev.kaptan.gateway.http.Witness;
-import dev.kaptan.gateway.reload.FollowedFiles;
+import dev.kaptan.gateway.http.AuditBodyRecorder;
+import dev.kaptan.gateway.http.RequestContext;
+import dev.kaptan.gateway.reload.ConfigFileWatcher;
 import dev.kaptan.gateway.reload.ReloadListener;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,12 +36,12 @@ public final class AuditFilter implements Filter, AutoCloseable {
     private static final String RECEIVED = AuditFilter.class.getName();
 
     private final Supplier<AuditPolicy> policy;
-    private final AuditTrail trail;
+    private final UnionAuditSink trail;
     private final Supplier<User> users;
     private final Clock clock;
 
     private AuditFilter(
-            Supplier<AuditPolicy> policy, AuditTrail trail, Supplier<User> users, Clock clock) {
+            Supplier<AuditPolicy> policy, UnionAuditSink trail, Supplier<User> users, Clock clock) {
         this.policy = policy;
         this.trail = trail;
         this.users = users;
@@ -55,24 +55,24 @@ public final class AuditFilter implements Filter, AutoCloseable {
      */
     public static AuditFilter of(
             AuditSettings settings,
-            FollowedFiles files,
+            ConfigFileWatcher files,
             Supplier<User> users,
             Clock clock,
             MeterRegistry meters) {
         var file = settings.policyFile();
         Supplier<AuditPolicy> policy =
-                files.follow(List.of(file), _ -> PolicyFile.read(file), ReloadListener.NONE);
+                files.follow(List.of(file), _ -> AuditPolicyFile.read(file), ReloadListener.NONE);
         var metrics = new AuditMetrics(meters);
         var backends = new ArrayList<AuditBackend>();
         var log = settings.log();
         if (log != null) {
-            backends.add(AuditLog.open(log, clock, metrics));
+            backends.add(AuditLogBackend.open(log, clock, metrics));
         }
         var webhook = settings.webhook();
         if (webhook != null) {
-            backends.add(AuditWebhook.open(webhook, files, metrics));
+            backends.add(AuditWebhookBackend.open(webhook, files, metrics));
         }
-        return new AuditFilter(policy, new AuditTrail(backends, metrics), users, clock);
+        return new AuditFilter(policy, new UnionAuditSink(backends, metrics), users, clock);
     }
 
     /** Keeps the last events, for some seconds at most. */
@@ -99,7 +99,7 @@ public final class AuditFilter implements Filter, AutoCloseable {
     private void end(
             HttpServletRequest request, HttpServletResponse response, @Nullable Throwable thrown) {
         AuditedRequest audited =
-                Witness.of(request) instanceof AuditedRequest known
+                AuditBodyRecorder.of(request) instanceof AuditedRequest known
                         ? known
                         : audited(request, response, null);
         Throwable cause =
@@ -123,7 +123,7 @@ public final class AuditFilter implements Filter, AutoCloseable {
         return (servlet, answer, chain) -> {
             var request = (HttpServletRequest) servlet;
             var audited = audited(request, (HttpServletResponse) answer, users.get());
-            Witness.attend(request, audited);
+            AuditBodyRecorder.attend(request, audited);
             audited.received();
             switch (audited.annotations().during(() -> thrown(chain, request, answer))) {
                 case null -> {}
@@ -148,7 +148,7 @@ public final class AuditFilter implements Filter, AutoCloseable {
     /** Follows impersonation. */
     public Filter impersonated() {
         return (request, answer, chain) -> {
-            if (Witness.of((HttpServletRequest) request) instanceof AuditedRequest audited) {
+            if (AuditBodyRecorder.of((HttpServletRequest) request) instanceof AuditedRequest audited) {
                 audited.actsAs(users.get());
             }
             chain.doFilter(request, answer);
@@ -157,14 +157,14 @@ public final class AuditFilter implements Filter, AutoCloseable {
 
     private AuditedRequest audited(
             HttpServletRequest request, HttpServletResponse response, @Nullable User user) {
-        var call = Call.of(request);
-        AuditPolicy.Decision decision = policy.get().decide(user, call.info());
+        var call = RequestContext.of(request);
+        AuditPolicy.RequestAuditConfig decision = policy.get().decide(user, call.info());
         trail.metrics().decided(decision.level());
         String query = request.getQueryString();
         String agent = request.getHeader("User-Agent");
         String id = response.getHeader("Audit-Id");
         return new AuditedRequest(
-                new Asked(
+                new AuditRequestInfo(
                         id == null ? "" : id,
                         user,
                         call.info(),

@@ -12,7 +12,7 @@ final class AuditMetrics {
 
     private final MeterRegistry meters;
     private final Counter events;
-    private final Map<Level, Counter> levels = new EnumMap<>(Level.class);
+    private final Map<AuditLevel, Counter> levels = new EnumMap<>(AuditLevel.class);
 
     AuditMetrics(MeterRegistry meters) {
         this.meters = meters;
@@ -20,7 +20,7 @@ final class AuditMetrics {
                 Counter.builder("apiserver.audit.event")
                         .description("Audit events that were handed to the backends")
                         .register(meters);
-        for (Level level : Level.values()) {
+        for (AuditLevel level : AuditLevel.values()) {
             levels.put(
                     level,
                     Counter.builder("apiserver.audit.level")
@@ -31,7 +31,7 @@ final class AuditMetrics {
     }
 
     /** A request has a level. */
-    void decided(Level level) {
+    void decided(AuditLevel level) {
         Objects.requireNonNull(levels.get(level)).increment();
     }
 

@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.request.RequestInfo;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /** Upstream's {@code audit.k8s.io/v1 Policy}: the first rule that matches a request counts. */
-record AuditPolicy(List<AuditRule> rules, Set<Stage> omitStages, boolean omitManagedFields) {
+record AuditPolicy(List<AuditRule> rules, Set<AuditStage> omitStages, boolean omitManagedFields) {
 
-    private static final Decision NOTHING = new Decision(Level.NONE, Set.of(), false);
+    private static final RequestAuditConfig NOTHING = new RequestAuditConfig(AuditLevel.NONE, Set.of(), false);
 
     AuditPolicy {
         rules = List.copyOf(rules);
@@ -24,8 +24,8 @@ record AuditPolicy(List<AuditRule> rules, Set<Stage> omitStages, boolean omitMan
      *
      * @param omitted stages without an event
      */
-    record Decision(Level level, Set<Stage> omitted, boolean omitManagedFields) {
-        Decision {
+    record RequestAuditConfig(AuditLevel level, Set<AuditStage> omitted, boolean omitManagedFields) {
+        RequestAuditConfig {
             omitted = Set.copyOf(omitted);
         }
     }
@@ -33,14 +33,14 @@ record AuditPolicy(List<AuditRule> rules, Set<Stage> omitStages, boolean omitMan
     /**
      * @param user null where authentication failed
      */
-    Decision decide(@Nullable User user, RequestInfo request) {
+    RequestAuditConfig decide(@Nullable User user, RequestInfo request) {
         for (AuditRule rule : rules) {
             if (rule.matches(user, request)) {
-                Set<Stage> omitted = EnumSet.noneOf(Stage.class);
+                Set<AuditStage> omitted = EnumSet.noneOf(AuditStage.class);
                 omitted.addAll(omitStages);
                 omitted.addAll(rule.omitStages());
                 Boolean own = rule.omitManagedFields();
-                return new Decision(rule.level(), omitted, own == null ? omitManagedFields : own);
+                return new RequestAuditConfig(rule.level(), omitted, own == null ? omitManagedFields : own);
             }
         }
         return NOTHING;

@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.request.RequestInfo;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,14 +16,14 @@ import java.util.Set;
  * @param omitManagedFields null: as the policy says
  */
 record AuditRule(
-        Level level,
+        AuditLevel level,
         List<String> users,
         List<String> groups,
         List<String> verbs,
         List<GroupResources> resources,
         List<String> namespaces,
         List<String> paths,
-        Set<Stage> omitStages,
+        Set<AuditStage> omitStages,
         @Nullable Boolean omitManagedFields) {
 
     AuditRule {

@@ -10,7 +10,7 @@ import java.time.Duration;
  *
  * @param policyFile upstream's {@code audit.k8s.io/v1 Policy}
  */
-public record AuditSettings(Path policyFile, @Nullable Log log, @Nullable Webhook webhook) {
+public record AuditSettings(Path policyFile, @Nullable LogSettings log, @Nullable WebhookSettings webhook) {
 
     public AuditSettings {
         if (log == null && webhook == null) {
@@ -24,8 +24,8 @@ public record AuditSettings(Path policyFile, @Nullable Log log, @Nullable Webhoo
      * @param largestBytes of one file, before the next begins
      * @param files how many full ones are kept beside the current one; 0 for all
      */
-    public record Log(Path file, long largestBytes, int files) {
-        public Log {
+    public record LogSettings(Path file, long largestBytes, int files) {
+        public LogSettings {
             if (largestBytes < 1 || files < 0) {
                 throw new IllegalArgumentException(
                         "an audit log needs a size above 0 and a number of files from 0");
@@ -43,14 +43,14 @@ public record AuditSettings(Path policyFile, @Nullable Log log, @Nullable Webhoo
      * @param patience how long a batch waits to be full
      * @param throttle null where batches are sent as fast as they come
      */
-    public record Webhook(
+    public record WebhookSettings(
             Path kubeconfig,
             Duration firstPause,
             int waiting,
             int batch,
             Duration patience,
             @Nullable Throttle throttle) {
-        public Webhook {
+        public WebhookSettings {
             if (waiting < 1 || batch < 1 || !patience.isPositive() || firstPause.isNegative()) {
                 throw new IllegalArgumentException(
                         "an audit webhook needs a buffer, batches and a wait above 0");

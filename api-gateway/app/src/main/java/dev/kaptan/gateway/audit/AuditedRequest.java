@@ -1,13 +1,13 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.engine.audit.AuditAnnotations;
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.engine.request.RequestInfo;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.Status;
-import dev.kaptan.gateway.audit.AuditPolicy.Decision;
-import dev.kaptan.gateway.http.Witness;
+import dev.kaptan.gateway.audit.AuditPolicy.RequestAuditConfig;
+import dev.kaptan.gateway.http.AuditBodyRecorder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +21,13 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /** One request on its way through the stages; each that the policy wants becomes an event. */
-final class AuditedRequest implements Witness {
+final class AuditedRequest implements AuditBodyRecorder {
 
     private static final DateTimeFormatter MICROS =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
-    private final Asked asked;
-    private final Decision decision;
+    private final AuditRequestInfo asked;
+    private final RequestAuditConfig decision;
     private final AuditSink sink;
     private final Clock clock;
     private final AuditAnnotations annotations = new AuditAnnotations();
@@ -37,7 +37,7 @@ final class AuditedRequest implements Witness {
     private @Nullable JsonNode responseObject;
     private @Nullable Status failure;
 
-    AuditedRequest(Asked asked, Decision decision, AuditSink sink, Clock clock) {
+    AuditedRequest(AuditRequestInfo asked, RequestAuditConfig decision, AuditSink sink, Clock clock) {
         this.asked = asked;
         this.decision = decision;
         this.sink = sink;
@@ -50,7 +50,7 @@ final class AuditedRequest implements Witness {
     }
 
     void received() {
-        write(Stage.REQUEST_RECEIVED, 0);
+        write(AuditStage.REQUEST_RECEIVED, 0);
     }
 
     /** The user in whose name the request goes on. */
@@ -62,12 +62,12 @@ final class AuditedRequest implements Witness {
     @Override
     public void asked(byte[] body, String contentType) {
         boolean creates =
-                asked.info().verb().equals("create") && decision.level().includes(Level.METADATA);
-        boolean kept = decision.level().includes(Level.REQUEST);
+                asked.info().verb().equals("create") && decision.level().includes(AuditLevel.METADATA);
+        boolean kept = decision.level().includes(AuditLevel.REQUEST);
         if (body.length == 0 || !asked.info().resourceRequest() || !creates && !kept) {
             return;
         }
-        JsonNode object = Bodies.tree(body, contentType, asked.info(), false);
+        JsonNode object = AuditBodyDecoder.tree(body, contentType, asked.info(), false);
         if (object == null) {
             return;
         }
@@ -89,14 +89,14 @@ final class AuditedRequest implements Witness {
     @Override
     public void streams(int code) {
         if (asked.longRunning()) {
-            write(Stage.RESPONSE_STARTED, code);
+            write(AuditStage.RESPONSE_STARTED, code);
         }
     }
 
     @Override
     public void answered(ApiResponse.Document document) {
-        if (decision.level().includes(Level.REQUEST_RESPONSE) && asked.info().resourceRequest()) {
-            responseObject = Bodies.tree(document, asked.info());
+        if (decision.level().includes(AuditLevel.REQUEST_RESPONSE) && asked.info().resourceRequest()) {
+            responseObject = AuditBodyDecoder.tree(document, asked.info());
         }
     }
 
@@ -106,23 +106,23 @@ final class AuditedRequest implements Witness {
     }
 
     void completed(int code) {
-        write(Stage.RESPONSE_COMPLETE, code);
+        write(AuditStage.RESPONSE_COMPLETE, code);
     }
 
     void panicked() {
-        write(Stage.PANIC, 500);
+        write(AuditStage.PANIC, 500);
     }
 
     /**
      * @param code 0 where there is no answer yet
      */
-    private void write(Stage stage, int code) {
-        if (decision.level() != Level.NONE && !decision.omitted().contains(stage)) {
+    private void write(AuditStage stage, int code) {
+        if (decision.level() != AuditLevel.NONE && !decision.omitted().contains(stage)) {
             sink.write(event(stage, code));
         }
     }
 
-    private ObjectNode event(Stage stage, int code) {
+    private ObjectNode event(AuditStage stage, int code) {
         ObjectNode event = Json.object();
         event.put("kind", "Event").put("apiVersion", "audit.k8s.io/v1");
         event.put("level", decision.level().wireName()).put("auditID", asked.auditId());

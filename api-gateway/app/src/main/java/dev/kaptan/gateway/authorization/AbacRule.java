@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.authorization;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.request.RequestInfo;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;

@@ -1,13 +1,13 @@
 package dev.kaptan.gateway.engine;
 
 import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.engine.auth.TokenAuthenticator;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.discovery.HealthCheck;
-import dev.kaptan.api.engine.flow.FlowRules;
-import dev.kaptan.api.engine.request.ApiRequest;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.engine.request.RequestInfo;
+import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
+import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.status.ApiException;
 
 import java.nio.charset.StandardCharsets;
@@ -49,8 +49,8 @@ final class StartingApiServer implements ApiServer {
     }
 
     @Override
-    public FlowRules flowRules() {
-        return FlowRules.NONE;
+    public FlowControlRules flowRules() {
+        return FlowControlRules.NONE;
     }
 
     /** Knows no token yet: to say so would send those of service accounts to a webhook. */

@@ -1,9 +1,6 @@
 package dev.kaptan.gateway.etcd;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
-
-import dev.kaptan.api.engine.store.KeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.PutRequest;
@@ -11,6 +8,9 @@ import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.etcd.api.TxnResponse;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+
 
 import io.grpc.ManagedChannel;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,67 +31,67 @@ import java.util.concurrent.TimeUnit;
 public final class EtcdStore implements KeyValueStore {
 
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-    private final Reconnection callConnection;
-    private final Reconnection watchConnection;
-    private final EtcdCalls calls;
-    private final Leases leases;
-    private final WatchStream watches;
+    private final ReconnectingChannel callConnection;
+    private final ReconnectingChannel watchConnection;
+    private final EtcdUnaryCalls calls;
+    private final EtcdLeaseManager leases;
+    private final EtcdWatchMultiplexer watches;
 
     public EtcdStore(EtcdEndpoints endpoints, Clock clock, MeterRegistry meters) {
-        this(endpoints, clock, meters, EtcdCalls.DEADLINE);
+        this(endpoints, clock, meters, EtcdUnaryCalls.DEADLINE);
     }
 
     EtcdStore(EtcdEndpoints endpoints, Clock clock, MeterRegistry meters, Duration deadline) {
-        callConnection = Reconnection.of(endpoints, executor);
-        watchConnection = Reconnection.of(endpoints, executor);
-        calls = new EtcdCalls(callConnection, deadline, new EtcdTimers(meters));
-        leases = new Leases(calls, clock);
-        watches = new WatchStream(watchConnection, executor);
+        callConnection = ReconnectingChannel.of(endpoints, executor);
+        watchConnection = ReconnectingChannel.of(endpoints, executor);
+        calls = new EtcdUnaryCalls(callConnection, deadline, new EtcdRequestMetrics(meters));
+        leases = new EtcdLeaseManager(calls, clock);
+        watches = new EtcdWatchMultiplexer(watchConnection, executor);
     }
 
     @Override
     public @Nullable Entry get(String key) {
-        var request = RangeRequest.newBuilder().setKey(Ranges.key(key)).build();
+        var request = RangeRequest.newBuilder().setKey(EtcdKeyRanges.key(key)).build();
         var found = calls.read("get", 0, stub -> stub.range(request));
-        return found.getKvsCount() == 0 ? null : Ranges.entry(found.getKvs(0));
+        return found.getKvsCount() == 0 ? null : EtcdKeyRanges.entry(found.getKvs(0));
     }
 
     @Override
-    public Page list(String prefix, @Nullable String startAfter, int limit, long revision) {
-        var from = startAfter == null ? Ranges.key(prefix) : Ranges.after(startAfter);
+    public RangeResult list(String prefix, @Nullable String startAfter, int limit, long revision) {
+        var from = startAfter == null ? EtcdKeyRanges.key(prefix) : EtcdKeyRanges.after(startAfter);
         var request =
                 RangeRequest.newBuilder()
                         .setKey(from)
-                        .setRangeEnd(Ranges.endOf(prefix))
+                        .setRangeEnd(EtcdKeyRanges.endOf(prefix))
                         .setLimit(limit)
                         .setRevision(revision)
                         .build();
         var found = calls.read("list", revision, stub -> stub.range(request));
-        var entries = found.getKvsList().stream().map(Ranges::entry).toList();
+        var entries = found.getKvsList().stream().map(EtcdKeyRanges::entry).toList();
         long readAt = revision > 0 ? revision : found.getHeader().getRevision();
         long remaining = found.getMore() ? found.getCount() - entries.size() : 0;
-        return new Page(entries, readAt, found.getMore(), remaining);
+        return new RangeResult(entries, readAt, found.getMore(), remaining);
     }
 
     @Override
     public long currentRevision() {
-        var request = RangeRequest.newBuilder().setKey(Ranges.after("")).setCountOnly(true).build();
+        var request = RangeRequest.newBuilder().setKey(EtcdKeyRanges.after("")).setCountOnly(true).build();
         return calls.read("revision", 0, stub -> stub.range(request)).getHeader().getRevision();
     }
 
     @Override
-    public Outcome put(String key, byte[] value, long expectedModRevision) {
+    public WriteOutcome put(String key, byte[] value, long expectedModRevision) {
         return put(key, value, expectedModRevision, 0);
     }
 
     @Override
-    public Outcome putExpiring(
+    public WriteOutcome putExpiring(
             String key, byte[] value, long expectedModRevision, long ttlSeconds) {
         return put(key, value, expectedModRevision, leases.leaseFor(ttlSeconds));
     }
 
-    private Outcome put(String key, byte[] value, long expectedModRevision, long lease) {
-        var name = Ranges.key(key);
+    private WriteOutcome put(String key, byte[] value, long expectedModRevision, long lease) {
+        var name = EtcdKeyRanges.key(key);
         var put =
                 PutRequest.newBuilder()
                         .setKey(name)
@@ -106,8 +106,8 @@ public final class EtcdStore implements KeyValueStore {
     }
 
     @Override
-    public Outcome delete(String key, long expectedModRevision) {
-        var name = Ranges.key(key);
+    public WriteOutcome delete(String key, long expectedModRevision) {
+        var name = EtcdKeyRanges.key(key);
         var operation =
                 RequestOp.newBuilder()
                         .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(name))
@@ -115,7 +115,7 @@ public final class EtcdStore implements KeyValueStore {
         return commit("delete", name, expectedModRevision, operation);
     }
 
-    private Outcome commit(
+    private WriteOutcome commit(
             String operation, ByteString key, long expectedModRevision, RequestOp success) {
         var unchanged =
                 Compare.newBuilder()
@@ -133,13 +133,13 @@ public final class EtcdStore implements KeyValueStore {
         return outcome(calls.write(operation, stub -> stub.txn(txn)));
     }
 
-    private static Outcome outcome(TxnResponse response) {
+    private static WriteOutcome outcome(TxnResponse response) {
         if (response.getSucceeded()) {
-            return new Outcome.Done(response.getHeader().getRevision());
+            return new WriteOutcome.Done(response.getHeader().getRevision());
         }
         var found = response.getResponses(0).getResponseRange();
-        return new Outcome.Conflict(
-                found.getKvsCount() == 0 ? null : Ranges.entry(found.getKvs(0)));
+        return new WriteOutcome.Conflict(
+                found.getKvsCount() == 0 ? null : EtcdKeyRanges.entry(found.getKvs(0)));
     }
 
     @Override

@@ -1,13 +1,13 @@
 package dev.kaptan.gateway.http;
 
 import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.request.ApiRequest;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.engine.webhook.WebhookTime;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.extension.webhook.WebhookLatencyTracker;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.share.FairShare;
-import dev.kaptan.service.http.Departure;
+import dev.kaptan.gateway.fairshare.FairShareLimiter;
+import dev.kaptan.service.http.ClientDisconnectDetector;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -30,12 +30,12 @@ public final class ApiHandler implements HttpRequestHandler {
 
     private final Supplier<ApiServer> engine;
     private final Function<HttpServletRequest, User> users;
-    private final NodeStreams nodes;
-    private final Proxies proxies;
-    private final Extensions extensions;
-    private final LongRunning longRunning;
-    private final FairShare bodies;
-    private final FairShare answers;
+    private final NodeStreamHandler nodes;
+    private final ProxyHandler proxies;
+    private final ExtensionProxyHandler extensions;
+    private final LongRunningTracker longRunning;
+    private final FairShareLimiter bodies;
+    private final FairShareLimiter answers;
 
     /**
      * @param bodies bytes of memory that all request bodies share
@@ -44,12 +44,12 @@ public final class ApiHandler implements HttpRequestHandler {
     public ApiHandler(
             Supplier<ApiServer> engine,
             Function<HttpServletRequest, User> users,
-            NodeStreams nodes,
-            Proxies proxies,
-            Extensions extensions,
-            LongRunning longRunning,
-            FairShare bodies,
-            FairShare answers) {
+            NodeStreamHandler nodes,
+            ProxyHandler proxies,
+            ExtensionProxyHandler extensions,
+            LongRunningTracker longRunning,
+            FairShareLimiter bodies,
+            FairShareLimiter answers) {
         this.engine = engine;
         this.users = users;
         this.nodes = nodes;
@@ -65,14 +65,14 @@ public final class ApiHandler implements HttpRequestHandler {
             throws IOException {
         ApiResponse answer = serve(request);
         if (!(answer instanceof ApiResponse.Document)) {
-            Witness.of(request).streams(WebSocketProtocols.upgradeAsked(request) ? 101 : 200);
+            AuditBodyRecorder.of(request).streams(WebSocketProtocols.upgradeAsked(request) ? 101 : 200);
         }
         switch (answer) {
             case ApiResponse.Document document -> write(document, request, response);
             case ApiResponse.Watch watch -> watch(watch, request, response);
             case ApiResponse.NodeStream stream -> nodes.connect(stream, request, response);
             case ApiResponse.Proxy proxy -> proxies.pass(proxy, request, response);
-            case ApiResponse.Extension server ->
+            case ApiResponse.ExtensionServer server ->
                     extensions.pass(server, users.apply(request), request, response);
         }
     }
@@ -81,10 +81,10 @@ public final class ApiHandler implements HttpRequestHandler {
     private void write(
             ApiResponse.Document document, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        Witness.of(request).answered(document);
+        AuditBodyRecorder.of(request).answered(document);
         long memory = document.content().memory();
         if (memory < COUNTED_FROM_BYTES) {
-            DocumentWriter.write(document, request, response);
+            DocumentResponseWriter.write(document, request, response);
             return;
         }
         String user = users.apply(request).name();
@@ -95,7 +95,7 @@ public final class ApiHandler implements HttpRequestHandler {
                     RETRY_AFTER_SECONDS);
         }
         try {
-            DocumentWriter.write(document, request, response);
+            DocumentResponseWriter.write(document, request, response);
         } finally {
             answers.giveBack(user, memory);
         }
@@ -103,15 +103,15 @@ public final class ApiHandler implements HttpRequestHandler {
 
     private ApiResponse serve(HttpServletRequest request) {
         User user = users.apply(request);
-        try (var body = new RequestBody(request, user.name(), bodies)) {
+        try (var body = new BoundedRequestBody(request, user.name(), bodies)) {
             var asked = apiRequest(request, user, body);
-            return WebhookTime.during(
-                    Call.of(request).waited()::add, () -> engine.get().serve(asked));
+            return WebhookLatencyTracker.during(
+                    RequestContext.of(request).waited()::add, () -> engine.get().serve(asked));
         }
     }
 
-    private static ApiRequest apiRequest(HttpServletRequest request, User user, RequestBody body) {
-        var call = Call.of(request);
+    private static ApiRequest apiRequest(HttpServletRequest request, User user, BoundedRequestBody body) {
+        var call = RequestContext.of(request);
         String contentType = header(request.getContentType(), "");
         return new ApiRequest(
                 request.getMethod(),
@@ -123,7 +123,7 @@ public final class ApiHandler implements HttpRequestHandler {
                 user,
                 () -> {
                     byte[] read = body.read();
-                    Witness.of(request).asked(read, contentType);
+                    AuditBodyRecorder.of(request).asked(read, contentType);
                     return read;
                 });
     }
@@ -135,14 +135,14 @@ public final class ApiHandler implements HttpRequestHandler {
     private void watch(
             ApiResponse.Watch watch, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        Seat.giveBack(request);
-        var running = longRunning.begin(Call.of(request).info());
+        FlowControlSeat.giveBack(request);
+        var running = longRunning.begin(RequestContext.of(request).info());
         if (WebSocketProtocols.upgradeAsked(request)) {
             WebSocketWatch.upgrade(watch, request, response, running::end);
             return;
         }
-        try (var departure = Departure.of(request, Thread.currentThread()::interrupt)) {
-            HttpWatch.write(watch, response);
+        try (var departure = ClientDisconnectDetector.of(request, Thread.currentThread()::interrupt)) {
+            HttpWatchWriter.write(watch, response);
         } catch (InterruptedException e) {
             throw new InterruptedIOException("the client has gone or the server is stopping");
         } finally {
@@ -154,7 +154,7 @@ public final class ApiHandler implements HttpRequestHandler {
 
     /** Connects clients with the streams of node agents. */
     @FunctionalInterface
-    public interface NodeStreams {
+    public interface NodeStreamHandler {
         void connect(
                 ApiResponse.NodeStream stream,
                 HttpServletRequest request,
@@ -164,7 +164,7 @@ public final class ApiHandler implements HttpRequestHandler {
 
     /** Passes requests on to other servers. */
     @FunctionalInterface
-    public interface Proxies {
+    public interface ProxyHandler {
         void pass(
                 ApiResponse.Proxy target, HttpServletRequest request, HttpServletResponse response)
                 throws IOException;
@@ -172,9 +172,9 @@ public final class ApiHandler implements HttpRequestHandler {
 
     /** Passes requests on to extension servers, in the name of their users. */
     @FunctionalInterface
-    public interface Extensions {
+    public interface ExtensionProxyHandler {
         void pass(
-                ApiResponse.Extension server,
+                ApiResponse.ExtensionServer server,
                 User user,
                 HttpServletRequest request,
                 HttpServletResponse response)

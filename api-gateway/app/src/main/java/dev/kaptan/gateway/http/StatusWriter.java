@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.http;
 
-import dev.kaptan.api.engine.output.OutputFormat;
-import dev.kaptan.api.engine.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.output.OutputFormat;
+import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
 import dev.kaptan.api.model.status.ApiException;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -18,7 +18,7 @@ public final class StatusWriter {
     public static void write(
             ApiException failure, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        Witness.of(request).failed(failure.status());
+        AuditBodyRecorder.of(request).failed(failure.status());
         var accept = request.getHeader("Accept");
         var format = OutputFormat.ofStatus(accept == null ? "" : accept);
         var tree = failure.status().toJson();

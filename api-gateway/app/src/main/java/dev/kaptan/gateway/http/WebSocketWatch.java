@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.http;
 
-import dev.kaptan.api.engine.request.ApiResponse.Frames;
-import dev.kaptan.api.engine.request.ApiResponse.Watch;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Frames;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Watch;
 import dev.kaptan.api.model.status.ApiException;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -72,7 +72,7 @@ public final class WebSocketWatch implements Session.Listener.AutoDemanding {
 
     private void send(Session session) {
         try {
-            watch.frames().copyTo(new Messages(session, watch.text()));
+            watch.frames().copyTo(new MessageSink(session, watch.text()));
             session.close(StatusCode.NORMAL, "", Callback.NOOP);
         } catch (IOException | CompletionException e) {
             session.disconnect();
@@ -83,7 +83,7 @@ public final class WebSocketWatch implements Session.Listener.AutoDemanding {
         }
     }
 
-    private record Messages(Session session, boolean text) implements Frames.Sink {
+    private record MessageSink(Session session, boolean text) implements Frames.Sink {
         @Override
         public void frame(byte[] event) throws IOException {
             var sent = new Callback.Completable();

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway.node;
 
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.Call;
-import dev.kaptan.gateway.http.LongRunning;
-import dev.kaptan.service.proxy.JoinedConnection;
+import dev.kaptan.gateway.http.LongRunningTracker;
+import dev.kaptan.gateway.http.RequestContext;
+import dev.kaptan.service.proxy.TunnelConnection;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -24,20 +24,20 @@ final class ClientTunnel {
     static void start(
             HttpServletRequest request,
             HttpServletResponse response,
-            NodeConnection node,
+            BackendConnection node,
             InputStream in,
-            LongRunning longRunning)
+            LongRunningTracker longRunning)
             throws IOException {
         var core = ServletContextRequest.getServletContextRequest(request);
         if (core.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_1_1) {
             throw ApiException.badRequest("only connections of HTTP/1.1 can be upgraded");
         }
-        var running = longRunning.begin(Call.of(request).info());
+        var running = longRunning.begin(RequestContext.of(request).info());
         response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
         response.setHeader("Connection", "Upgrade");
-        JoinedConnection.begin(
+        TunnelConnection.begin(
                 core,
-                new JoinedConnection.Server() {
+                new TunnelConnection.Backend() {
                     @Override
                     public InputStream in() {
                         return in;

@@ -1,14 +1,14 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.engine.request.ApiResponse.NodeStream;
-import dev.kaptan.api.engine.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.http.ApiHandler;
-import dev.kaptan.gateway.http.Call;
-import dev.kaptan.gateway.http.LongRunning;
+import dev.kaptan.gateway.http.LongRunningTracker;
+import dev.kaptan.gateway.http.RequestContext;
 import dev.kaptan.gateway.http.WebSocketProtocols;
-import dev.kaptan.service.http.Departure;
-import dev.kaptan.service.proxy.ServerAnswer;
+import dev.kaptan.service.http.ClientDisconnectDetector;
+import dev.kaptan.service.proxy.BackendResponse;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -27,15 +27,15 @@ import javax.net.ssl.SSLContext;
  * Carries out the streams of the kubelet's API: logs over HTTP, all others over whatever the client
  * and the node agree on.
  */
-public final class NodeStreamConnector implements ApiHandler.NodeStreams {
+public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
 
     private final @Nullable SSLContext tls;
-    private final LongRunning longRunning;
+    private final LongRunningTracker longRunning;
 
     /**
      * @param tls absent where the gateway has no credentials for node agents
      */
-    public NodeStreamConnector(@Nullable SSLContext tls, LongRunning longRunning) {
+    public NodeStreamConnector(@Nullable SSLContext tls, LongRunningTracker longRunning) {
         this.tls = tls;
         this.longRunning = longRunning;
     }
@@ -58,7 +58,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreams {
         var node = open(stream);
         try {
             var answer = accepted(ask(node, stream, Map.of("Connection", "close")), 200);
-            var running = longRunning.begin(Call.of(request).info());
+            var running = longRunning.begin(RequestContext.of(request).info());
             var ended = new AtomicBoolean();
             Runnable end =
                     () -> {
@@ -68,7 +68,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreams {
                         }
                     };
             try {
-                WebSocketLog.upgrade(answer.body(), request, response, end);
+                WebSocketLogStream.upgrade(answer.body(), request, response, end);
             } catch (IOException | RuntimeException e) {
                 end.run();
                 throw e;
@@ -81,13 +81,13 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreams {
 
     private void copy(NodeStream stream, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        var running = longRunning.begin(Call.of(request).info());
+        var running = longRunning.begin(RequestContext.of(request).info());
         try (var node = open(stream);
-                var departure = Departure.of(request, node::close)) {
+                var departure = ClientDisconnectDetector.of(request, node::close)) {
             var answer = accepted(ask(node, stream, Map.of("Connection", "close")), 200);
             response.setContentType(
                     Objects.requireNonNullElse(answer.header("Content-Type"), "text/plain"));
-            AnswerBody.copy(answer.body(), response);
+            ResponseBodyCopier.copy(answer.body(), response);
         } finally {
             running.end();
         }
@@ -96,10 +96,10 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreams {
     private void tunnel(NodeStream stream, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         var upgrade = StreamUpgrade.of(request);
-        var asked = withHangUp(stream, Call.of(request).query());
+        var asked = withHangUp(stream, RequestContext.of(request).query());
         var node = open(asked);
         try {
-            var in = PacedInput.of(node.in(), Call.of(request).query());
+            var in = RateLimitedInputStream.of(node.in(), RequestContext.of(request).query());
             upgrade.answer(accepted(ask(node, asked, upgrade.headers()), 101), response);
             ClientTunnel.start(request, response, node, in, longRunning);
         } catch (IOException | RuntimeException e) {
@@ -123,20 +123,20 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreams {
                 : stream;
     }
 
-    private NodeConnection open(NodeStream stream) {
+    private BackendConnection open(NodeStream stream) {
         if (tls == null) {
             throw ApiException.notImplemented(
                     "this server has no credentials for node agents: set kaptan.gateway.kubelet.*");
         }
         try {
-            return NodeConnection.open(tls, stream.host(), stream.port(), stream.nodeName());
+            return BackendConnection.open(tls, stream.host(), stream.port(), stream.nodeName());
         } catch (IOException e) {
             throw unreachable(stream, e);
         }
     }
 
-    private static ServerAnswer ask(
-            NodeConnection node, NodeStream stream, Map<String, String> headers) {
+    private static BackendResponse ask(
+            BackendConnection node, NodeStream stream, Map<String, String> headers) {
         try {
             return node.get(stream.pathAndQuery(), withHost(stream, headers));
         } catch (IOException e) {
@@ -163,10 +163,10 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreams {
         return ApiException.internalError(new IOException(text, cause));
     }
 
-    private static ServerAnswer accepted(ServerAnswer answer, int expected) throws IOException {
+    private static BackendResponse accepted(BackendResponse answer, int expected) throws IOException {
         if (answer.code() == expected) {
             return answer;
         }
-        throw NodeRefusal.of(answer);
+        throw KubeletErrorMapper.of(answer);
     }
 }

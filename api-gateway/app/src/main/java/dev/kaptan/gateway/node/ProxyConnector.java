@@ -1,9 +1,9 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.engine.request.ApiResponse.Proxy;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Proxy;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.http.ApiHandler;
-import dev.kaptan.gateway.http.LongRunning;
+import dev.kaptan.gateway.http.LongRunningTracker;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -19,7 +19,7 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 
 /** Passes requests on to Pods, Services and nodes, as upstream's UpgradeAwareHandler does. */
-public final class ProxyConnector implements ApiHandler.Proxies {
+public final class ProxyConnector implements ApiHandler.ProxyHandler {
 
     private final @Nullable SSLContext nodes;
     private final SSLContext others;
@@ -29,7 +29,7 @@ public final class ProxyConnector implements ApiHandler.Proxies {
      * @param nodes absent where the gateway has no credentials for node agents
      * @param others for servers that need not say who they are
      */
-    public ProxyConnector(@Nullable SSLContext nodes, SSLContext others, LongRunning longRunning) {
+    public ProxyConnector(@Nullable SSLContext nodes, SSLContext others, LongRunningTracker longRunning) {
         this.nodes = nodes;
         this.others = others;
         this.exchange = new ProxyExchange(longRunning);
@@ -46,7 +46,7 @@ public final class ProxyConnector implements ApiHandler.Proxies {
         var node = open(target);
         try {
             var links =
-                    new ProxyLinks(
+                    new ProxyUrlRewriter(
                             target.prefix(),
                             Set.of(
                                     target.host() + ":" + target.port(),
@@ -68,14 +68,14 @@ public final class ProxyConnector implements ApiHandler.Proxies {
                 "Location", request.getRequestURI() + "/" + (query == null ? "" : "?" + query));
     }
 
-    private NodeConnection open(Proxy target) {
+    private BackendConnection open(Proxy target) {
         boolean agent = target.nodeName() != null;
         if (agent && nodes == null) {
             throw ApiException.notImplemented(
                     "this server has no credentials for node agents: set kaptan.gateway.kubelet.*");
         }
         try {
-            return NodeConnection.open(
+            return BackendConnection.open(
                     agent ? nodes : target.tls() ? others : null,
                     target.host(),
                     target.port(),
@@ -92,16 +92,16 @@ public final class ProxyConnector implements ApiHandler.Proxies {
     }
 
     private static void send(
-            NodeConnection node,
+            BackendConnection node,
             Proxy target,
             String upgrade,
-            ProxyLinks links,
+            ProxyUrlRewriter links,
             HttpServletRequest request)
             throws IOException {
         var path = target.path().isEmpty() ? "/" : target.path();
         var headers =
                 new ArrayList<>(ProxyHeaders.ofRequest(request, upgrade, links.prefix(), path));
-        if (ProxiedBody.isChunked(request)) {
+        if (RequestBodyForwarder.isChunked(request)) {
             headers.add(Map.entry("Transfer-Encoding", "chunked"));
         }
         var query = request.getQueryString();

@@ -1,10 +1,10 @@
 package dev.kaptan.gateway.node;
 
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.Call;
-import dev.kaptan.gateway.http.LongRunning;
-import dev.kaptan.service.http.Departure;
-import dev.kaptan.service.proxy.ServerAnswer;
+import dev.kaptan.gateway.http.LongRunningTracker;
+import dev.kaptan.gateway.http.RequestContext;
+import dev.kaptan.service.http.ClientDisconnectDetector;
+import dev.kaptan.service.proxy.BackendResponse;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -18,7 +18,7 @@ import java.util.Locale;
  * Carries the body of a request to another server, which has its head already, and the answer back;
  * or whatever both say to each other once they speak another protocol.
  */
-record ProxyExchange(LongRunning longRunning) {
+record ProxyExchange(LongRunningTracker longRunning) {
 
     /** The protocol that the client wants to speak, or empty. */
     static String upgrade(HttpServletRequest request) {
@@ -35,9 +35,9 @@ record ProxyExchange(LongRunning longRunning) {
      * @param links rewrites the answer's Location and the links of a page; null where they stay
      */
     void carry(
-            NodeConnection node,
+            BackendConnection node,
             String upgrade,
-            @Nullable ProxyLinks links,
+            @Nullable ProxyUrlRewriter links,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
@@ -49,15 +49,15 @@ record ProxyExchange(LongRunning longRunning) {
     }
 
     private void exchange(
-            NodeConnection node,
-            @Nullable ProxyLinks links,
+            BackendConnection node,
+            @Nullable ProxyUrlRewriter links,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        var running = longRunning.begin(Call.of(request).info());
-        try (var body = ProxiedBody.start(request, node);
-                var departure = Departure.of(request, node::close)) {
-            ServerAnswer answer;
+        var running = longRunning.begin(RequestContext.of(request).info());
+        try (var body = RequestBodyForwarder.start(request, node);
+                var departure = ClientDisconnectDetector.of(request, node::close)) {
+            BackendResponse answer;
             try {
                 answer = node.answer(request.getMethod(), true);
             } catch (IOException e) {
@@ -71,33 +71,33 @@ record ProxyExchange(LongRunning longRunning) {
     }
 
     private static void write(
-            ServerAnswer answer, @Nullable ProxyLinks links, HttpServletResponse response)
+            BackendResponse answer, @Nullable ProxyUrlRewriter links, HttpServletResponse response)
             throws IOException {
         response.setStatus(answer.code());
-        boolean page = links != null && ProxiedPage.isOne(answer);
+        boolean page = links != null && ProxiedHtmlResponse.isOne(answer);
         for (var header : answer.passedOn()) {
             String name = header.getKey();
             if (links != null && name.equalsIgnoreCase("Location")) {
                 response.addHeader(name, links.rewrite(header.getValue()));
-            } else if (!page || ProxiedPage.keeps(name)) {
+            } else if (!page || ProxiedHtmlResponse.keeps(name)) {
                 response.addHeader(name, header.getValue());
             }
         }
         if (links != null && page) {
-            ProxiedPage.copy(answer, links, response);
+            ProxiedHtmlResponse.copy(answer, links, response);
         } else {
-            AnswerBody.copy(answer.body(), response);
+            ResponseBodyCopier.copy(answer.body(), response);
         }
     }
 
     private void tunnel(
-            NodeConnection node,
-            @Nullable ProxyLinks links,
+            BackendConnection node,
+            @Nullable ProxyUrlRewriter links,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
         var answer = node.answer(request.getMethod(), false);
-        if (answer.code() != ServerAnswer.SWITCHING) {
+        if (answer.code() != BackendResponse.SWITCHING) {
             try (node) {
                 write(answer, links, response);
             }

@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.node;
 
 import dev.kaptan.gateway.http.WebSocketProtocols;
-import dev.kaptan.service.proxy.ConnectionHeaders;
+import dev.kaptan.service.proxy.HopByHopHeaders;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -35,7 +35,7 @@ final class ProxyHeaders {
             HttpServletRequest request, String upgrade, String prefix, String path) {
         var headers = new ArrayList<Map.Entry<String, String>>();
         var ofConnection =
-                ConnectionHeaders.of(Collections.list(request.getHeaders("Connection")).stream());
+                HopByHopHeaders.of(Collections.list(request.getHeaders("Connection")).stream());
         for (var name : Collections.list(request.getHeaderNames())) {
             var lower = name.toLowerCase(Locale.ROOT);
             if (!ofConnection.contains(lower)

@@ -2,7 +2,7 @@ package dev.kaptan.gateway.node;
 
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.http.WebSocketProtocols;
-import dev.kaptan.service.proxy.ServerAnswer;
+import dev.kaptan.service.proxy.BackendResponse;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -72,7 +72,7 @@ record StreamUpgrade(String protocol, Map<String, String> asked, List<String> ag
     }
 
     /** Tells the client what the node has agreed to. */
-    void answer(ServerAnswer node, HttpServletResponse client) {
+    void answer(BackendResponse node, HttpServletResponse client) {
         for (var name : agreed) {
             var value = node.header(name);
             if (value != null) {

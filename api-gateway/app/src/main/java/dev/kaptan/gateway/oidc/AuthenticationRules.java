@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param anonymous null where nothing is said of requests without credentials
  */
-public record AuthenticationRules(OidcTokens tokens, @Nullable AnonymousAccess anonymous) {
+public record AuthenticationRules(OidcAuthenticator tokens, @Nullable AnonymousAccess anonymous) {
 
     /**
      * @param file upstream's {@code AuthenticationConfiguration}
@@ -22,9 +22,9 @@ public record AuthenticationRules(OidcTokens tokens, @Nullable AnonymousAccess a
      */
     public static AuthenticationRules read(
             Path file, @Nullable AuthenticationRules before, Clock clock) {
-        var configuration = AuthenticationFile.read(file);
+        var configuration = AuthenticationConfigFile.read(file);
         return new AuthenticationRules(
-                OidcTokens.of(
+                OidcAuthenticator.of(
                         configuration.issuers(), before == null ? null : before.tokens(), clock),
                 configuration.anonymous());
     }
@@ -34,7 +34,7 @@ public record AuthenticationRules(OidcTokens tokens, @Nullable AnonymousAccess a
      * @throws IllegalArgumentException naming the setting that cannot be used
      */
     public static AuthenticationRules of(@Nullable OidcSettings provider, Clock clock) {
-        List<Issuer> issuers = provider == null ? List.of() : List.of(provider.issuer());
-        return new AuthenticationRules(OidcTokens.of(issuers, null, clock), null);
+        List<OidcIssuer> issuers = provider == null ? List.of() : List.of(provider.issuer());
+        return new AuthenticationRules(OidcAuthenticator.of(issuers, null, clock), null);
     }
 }

@@ -1,15 +1,15 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.engine.auth.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.cel.program.CelProgram;
 import dev.kaptan.cel.program.CompileException;
-import dev.kaptan.cel.program.Environment;
-import dev.kaptan.cel.program.Program;
+import dev.kaptan.cel.program.ExpressionEnvironment;
 import dev.kaptan.cel.schema.JsonValues;
 import dev.kaptan.cel.type.DeclaredType;
-import dev.kaptan.cel.value.Budget;
 import dev.kaptan.cel.value.CelException;
+import dev.kaptan.cel.value.CelNull;
+import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.CostExceededException;
-import dev.kaptan.cel.value.Null;
 
 import tools.jackson.databind.JsonNode;
 
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** A CEL expression over {@code claims} or {@code user}. */
-record ClaimExpression(String text, String variable, Program program) {
+record ClaimExpression(String text, String variable, CelProgram program) {
 
     private static final long MOST_COST = 1_000_000;
 
@@ -28,7 +28,7 @@ record ClaimExpression(String text, String variable, Program program) {
      */
     static ClaimExpression of(String text, String variable, String field) {
         try {
-            var environment = new Environment(Map.of(variable, DeclaredType.DYN));
+            var environment = new ExpressionEnvironment(Map.of(variable, DeclaredType.DYN));
             return new ClaimExpression(text, variable, environment.compile(text));
         } catch (CompileException e) {
             throw new IllegalArgumentException(field + ": " + e.getMessage(), e);
@@ -44,7 +44,7 @@ record ClaimExpression(String text, String variable, Program program) {
 
     private Object evaluate(JsonNode value) {
         try {
-            return program.evaluate(Map.of(variable, JsonValues.of(value)), new Budget(MOST_COST));
+            return program.evaluate(Map.of(variable, JsonValues.of(value)), new CostBudget(MOST_COST));
         } catch (CelException | CostExceededException e) {
             throw new InvalidTokenException(
                     "expression '" + text + "' resulted in error: " + e.getMessage());
@@ -59,7 +59,7 @@ record ClaimExpression(String text, String variable, Program program) {
     String string(JsonNode value) {
         return switch (evaluate(value)) {
             case String result -> result;
-            case Null _ -> "";
+            case CelNull _ -> "";
             default -> throw new InvalidTokenException("expression '" + text + "' is no string");
         };
     }
@@ -69,7 +69,7 @@ record ClaimExpression(String text, String variable, Program program) {
         var found = new ArrayList<String>();
         switch (evaluate(value)) {
             case String one -> found.add(one);
-            case Null _ -> {}
+            case CelNull _ -> {}
             case List<?> many -> {
                 for (Object each : many) {
                     if (!(each instanceof String one)) {

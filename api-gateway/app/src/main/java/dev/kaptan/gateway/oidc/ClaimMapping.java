@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.engine.auth.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,7 +24,7 @@ sealed interface ClaimMapping {
     }
 
     /** A claim of a token, with a prefix that keeps it apart from other issuers' users. */
-    record Claim(String name, String prefix) implements ClaimMapping {
+    record FromClaim(String name, String prefix) implements ClaimMapping {
         @Override
         public List<String> values(ObjectNode claims) {
             JsonNode claim = claims.path(name);
@@ -56,7 +56,7 @@ sealed interface ClaimMapping {
     }
 
     /** An expression over all claims. */
-    record Computed(ClaimExpression expression) implements ClaimMapping {
+    record FromExpression(ClaimExpression expression) implements ClaimMapping {
         @Override
         public List<String> values(ObjectNode claims) {
             return expression.strings(claims);
@@ -64,7 +64,7 @@ sealed interface ClaimMapping {
     }
 
     /** No such attribute. */
-    record Nothing() implements ClaimMapping {
+    record Unmapped() implements ClaimMapping {
         @Override
         public List<String> values(ObjectNode claims) {
             return List.of();

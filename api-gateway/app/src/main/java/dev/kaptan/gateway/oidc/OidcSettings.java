@@ -39,10 +39,10 @@ public record OidcSettings(
     public OidcSettings {
         algorithms = Set.copyOf(algorithms);
         requiredClaims = Map.copyOf(requiredClaims);
-        if (algorithms.isEmpty() || !Issuer.ALGORITHMS.containsAll(algorithms)) {
+        if (algorithms.isEmpty() || !OidcIssuer.ALGORITHMS.containsAll(algorithms)) {
             throw new IllegalArgumentException(
                     "kaptan.gateway.oidc.signing-algs must be some of "
-                            + Issuer.ALGORITHMS.stream().sorted().toList());
+                            + OidcIssuer.ALGORITHMS.stream().sorted().toList());
         }
     }
 
@@ -50,9 +50,9 @@ public record OidcSettings(
      * @throws IllegalArgumentException naming what is wrong, as an {@code
      *     AuthenticationConfiguration} has it
      */
-    Issuer issuer() {
+    OidcIssuer issuer() {
         try {
-            var file = AuthenticationFile.parse(configuration());
+            var file = AuthenticationConfigFile.parse(configuration());
             return file.issuers().getFirst().withAlgorithms(algorithms);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("kaptan.gateway.oidc.*: " + e.getMessage(), e);

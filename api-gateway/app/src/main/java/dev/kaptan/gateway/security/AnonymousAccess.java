@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.security;
 
-import static dev.kaptan.gateway.config.ConfigFile.object;
-import static dev.kaptan.gateway.config.ConfigFile.objects;
-import static dev.kaptan.gateway.config.ConfigFile.require;
-import static dev.kaptan.gateway.config.ConfigFile.requireKnown;
-
 import dev.kaptan.api.model.json.Json;
+import static dev.kaptan.gateway.config.StrictConfigReader.object;
+import static dev.kaptan.gateway.config.StrictConfigReader.objects;
+import static dev.kaptan.gateway.config.StrictConfigReader.require;
+import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
+
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.gateway.http.Call;
-import dev.kaptan.gateway.security.Authenticator.Verdict;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.gateway.http.RequestContext;
+import dev.kaptan.gateway.security.RequestAuthenticator.AuthenticationResult;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -29,14 +29,14 @@ final class AuthenticationFilter implements Filter {
 
     private static final Logger log = LoggerFactory.getLogger(AuthenticationFilter.class);
 
-    private final List<Authenticator> authenticators;
+    private final List<RequestAuthenticator> authenticators;
     private final Supplier<AnonymousAccess> anonymous;
-    private final FailedSignIns failures;
+    private final AuthenticationFailureThrottle failures;
 
     AuthenticationFilter(
-            List<Authenticator> authenticators,
+            List<RequestAuthenticator> authenticators,
             Supplier<AnonymousAccess> anonymous,
-            FailedSignIns failures) {
+            AuthenticationFailureThrottle failures) {
         this.authenticators = List.copyOf(authenticators);
         this.anonymous = anonymous;
         this.failures = failures;
@@ -45,7 +45,7 @@ final class AuthenticationFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        RequestUser.set(user((HttpServletRequest) request));
+        UserAuthenticationToken.set(user((HttpServletRequest) request));
         chain.doFilter(request, response);
     }
 
@@ -53,11 +53,11 @@ final class AuthenticationFilter implements Filter {
         var refused = new ArrayList<String>();
         for (var authenticator : authenticators) {
             switch (authenticator.authenticate(request)) {
-                case Verdict.Authenticated known -> {
+                case AuthenticationResult.Authenticated known -> {
                     return known.user().authenticated();
                 }
-                case Verdict.Absent() -> {}
-                case Verdict.Refused(var reason) -> refused.add(reason);
+                case AuthenticationResult.NoCredentials() -> {}
+                case AuthenticationResult.Rejected(var reason) -> refused.add(reason);
             }
         }
         if (!refused.isEmpty()) {
@@ -65,7 +65,7 @@ final class AuthenticationFilter implements Filter {
             failures.await(request.getRemoteAddr());
             throw new BadCredentialsException(String.join("; ", refused));
         }
-        if (!anonymous.get().allows(Call.of(request).info().path())) {
+        if (!anonymous.get().allows(RequestContext.of(request).info().path())) {
             throw new InsufficientAuthenticationException("no credentials");
         }
         return User.anonymous();

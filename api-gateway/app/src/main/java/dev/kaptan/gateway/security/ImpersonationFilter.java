@@ -17,9 +17,9 @@ import java.io.IOException;
  */
 final class ImpersonationFilter implements Filter {
 
-    private final Access access;
+    private final AuthorizerAdapter access;
 
-    ImpersonationFilter(Access access) {
+    ImpersonationFilter(AuthorizerAdapter access) {
         this.access = access;
     }
 
@@ -27,17 +27,17 @@ final class ImpersonationFilter implements Filter {
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         var http = (HttpServletRequest) request;
-        var wanted = Impersonation.of(http);
+        var wanted = ImpersonationRequest.of(http);
         if (wanted != null) {
             authorize(wanted);
-            RequestUser.set(wanted.user());
-            CertifiedUser.forget(http);
+            UserAuthenticationToken.set(wanted.user());
+            ClientCertificateAttribute.forget(http);
         }
         chain.doFilter(request, response);
     }
 
-    private void authorize(Impersonation wanted) {
-        var caller = RequestUser.current();
+    private void authorize(ImpersonationRequest wanted) {
+        var caller = UserAuthenticationToken.current();
         for (var needed : wanted.needed()) {
             var decision = access.decide(caller, needed);
             if (!decision.isGranted()) {

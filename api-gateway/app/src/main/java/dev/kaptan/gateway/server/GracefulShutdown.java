@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.server;
 
-import dev.kaptan.service.http.ClientConnector;
+import dev.kaptan.service.http.CleanShutdownConnector;
 
 import org.eclipse.jetty.http2.SessionContainer;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ public final class GracefulShutdown implements SmartLifecycle {
     private static final Logger log = LoggerFactory.getLogger(GracefulShutdown.class);
 
     /** What clients get from the server. */
-    public interface Served {
+    public interface ShutdownTarget {
 
         /** Makes {@code /readyz} fail. */
         void announceShutdown();
@@ -38,11 +38,11 @@ public final class GracefulShutdown implements SmartLifecycle {
         void endWatches();
     }
 
-    private final Served served;
-    private final RunningRequests requests;
+    private final ShutdownTarget served;
+    private final InFlightRequests requests;
     private final Duration delay;
     private final Duration timeout;
-    private volatile @Nullable ClientConnector connector;
+    private volatile @Nullable CleanShutdownConnector connector;
     private volatile boolean running;
 
     /**
@@ -50,14 +50,14 @@ public final class GracefulShutdown implements SmartLifecycle {
      * @param timeout longest time that running requests get after the delay
      */
     public GracefulShutdown(
-            Served served, RunningRequests requests, Duration delay, Duration timeout) {
+            ShutdownTarget served, InFlightRequests requests, Duration delay, Duration timeout) {
         this.served = served;
         this.requests = requests;
         this.delay = delay;
         this.timeout = timeout;
     }
 
-    void of(ClientConnector connector) {
+    void of(CleanShutdownConnector connector) {
         this.connector = connector;
     }
 
@@ -92,7 +92,7 @@ public final class GracefulShutdown implements SmartLifecycle {
     }
 
     /** A client that begins its watch anew knows by then that it has to go elsewhere. */
-    private void sendAway(ClientConnector clients) {
+    private void sendAway(CleanShutdownConnector clients) {
         clients.close();
         requests.endConnections();
         for (var sessions : clients.getContainedBeans(SessionContainer.class)) {
@@ -101,7 +101,7 @@ public final class GracefulShutdown implements SmartLifecycle {
         served.endWatches();
     }
 
-    private void awaitAnswers(ClientConnector clients) throws InterruptedException {
+    private void awaitAnswers(CleanShutdownConnector clients) throws InterruptedException {
         long begin = System.nanoTime();
         long lastUse = begin;
         while (clients.hasClients()) {

@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.tls;
 
-import dev.kaptan.service.tls.AnyServer;
+import dev.kaptan.service.tls.InsecureTrustManager;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,14 +31,14 @@ public final class TlsContexts {
      * with.
      */
     public static SSLContext server(
-            Supplier<SingleIdentity> identity, Supplier<List<X509Certificate>> clientAuthorities) {
-        return context(new ChangingIdentity(identity), new UnverifiedClients(clientAuthorities));
+            Supplier<SingleCertificateKeyManager> identity, Supplier<List<X509Certificate>> clientAuthorities) {
+        return context(new ReloadingKeyManager(identity), new AcceptAnyClientTrustManager(clientAuthorities));
     }
 
     /** For a client that shows a certificate and trusts {@code authorities}. */
     public static SSLContext client(Path certificate, Path key, Path authorities) {
         return context(
-                SingleIdentity.load(certificate, key),
+                SingleCertificateKeyManager.load(certificate, key),
                 trustManager(PemFiles.certificates(authorities)));
     }
 
@@ -60,7 +60,7 @@ public final class TlsContexts {
      * @param identity what the client shows; null for nothing
      */
     public static SSLContext trusting(
-            @Nullable SingleIdentity identity,
+            @Nullable SingleCertificateKeyManager identity,
             String authorities,
             UnaryOperator<X509ExtendedTrustManager> server) {
         return context(
@@ -84,8 +84,8 @@ public final class TlsContexts {
      *
      * @param identity what the client shows; null for nothing
      */
-    public static SSLContext anyServer(@Nullable SingleIdentity identity) {
-        return context(identity, new AnyServer());
+    public static SSLContext anyServer(@Nullable SingleCertificateKeyManager identity) {
+        return context(identity, new InsecureTrustManager());
     }
 
     /** Verifies chains up to any of {@code authorities}, with dates and key usage (PKIX). */

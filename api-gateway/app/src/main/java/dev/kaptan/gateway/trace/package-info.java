@@ -1,6 +1,5 @@
 /**
- * Traces requests as upstream's API server does, where that is switched on. Only {@link
- * dev.kaptan.gateway.trace.StoreWork} is loaded otherwise.
+ * Traces requests as upstream's API server does, where that is switched on. Only {@link dev.kaptan.gateway.trace.StoreCallRecorder} is loaded otherwise.
  */
 @NullMarked
 package dev.kaptan.gateway.trace;

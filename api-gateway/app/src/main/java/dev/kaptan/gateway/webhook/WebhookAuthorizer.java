@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.webhook;
 
-import dev.kaptan.api.engine.auth.User;
+import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.request.RequestInfo;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cel.value.CelException;
@@ -41,7 +41,7 @@ public final class WebhookAuthorizer implements Authorizer {
      * @param denies whether a webhook that cannot be asked denies; else it has no opinion
      * @param conditions expressions over {@code request} that choose what it is asked
      */
-    public record Settings(
+    public record WebhookSettings(
             String name,
             String version,
             Duration timeout,
@@ -49,35 +49,35 @@ public final class WebhookAuthorizer implements Authorizer {
             Duration unauthorized,
             boolean denies,
             List<String> conditions) {
-        public Settings {
+        public WebhookSettings {
             conditions = List.copyOf(conditions);
         }
     }
 
-    private final Settings settings;
-    private final Reviewer reviewer;
-    private final AccessConditions conditions;
-    private final Answers<Decision> answers;
+    private final WebhookSettings settings;
+    private final ReviewClient reviewer;
+    private final AuthorizerMatchConditions conditions;
+    private final WebhookResponseCache<Decision> answers;
     private final AtomicBoolean silent = new AtomicBoolean();
 
-    WebhookAuthorizer(Settings settings, Reviewer reviewer, LongSupplier nanoClock) {
+    WebhookAuthorizer(WebhookSettings settings, ReviewClient reviewer, LongSupplier nanoClock) {
         this.settings = settings;
         this.reviewer = reviewer;
         this.conditions =
-                AccessConditions.compile(settings.conditions(), "webhook.matchConditions");
-        this.answers = new Answers<>(nanoClock);
+                AuthorizerMatchConditions.compile(settings.conditions(), "webhook.matchConditions");
+        this.answers = new WebhookResponseCache<>(nanoClock);
     }
 
     /**
      * @throws IllegalArgumentException naming the condition that cannot be used
      */
-    public static WebhookAuthorizer of(Settings settings, WebhookServer server) {
-        return new WebhookAuthorizer(settings, new RemoteReviewer(server), System::nanoTime);
+    public static WebhookAuthorizer of(WebhookSettings settings, KubeconfigWebhookClient server) {
+        return new WebhookAuthorizer(settings, new WebhookReviewClient(server), System::nanoTime);
     }
 
     @Override
     public Decision authorize(User user, RequestInfo request) {
-        ObjectNode spec = AccessReview.spec(user, request);
+        ObjectNode spec = SubjectAccessReviews.spec(user, request);
         try {
             if (!conditions.hold(spec)) {
                 return new Decision.NoOpinion("");
@@ -93,7 +93,7 @@ public final class WebhookAuthorizer implements Authorizer {
     private Decision ask(ObjectNode spec, String question) {
         Decision decision;
         try {
-            ObjectNode review = AccessReview.of(spec, settings.version());
+            ObjectNode review = SubjectAccessReviews.of(spec, settings.version());
             JsonNode status = reviewer.review(review, settings.timeout()).path("status");
             boolean allowed = status.path("allowed").asBoolean(false);
             boolean denied = status.path("denied").asBoolean(false);

@@ -1,16 +1,16 @@
 package dev.kaptan.gateway.audit;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.gateway.http.RequestContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.engine.request.QueryParameters;
-import dev.kaptan.api.engine.request.RequestInfo;
-import dev.kaptan.api.engine.request.RequestInfos;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.gateway.http.Call;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -44,7 +44,7 @@ class UpstreamAuditTest {
         try (var file = UpstreamAuditTest.class.getResourceAsStream("/upstream/audit.json")) {
             var rows = new ArrayList<DynamicTest>();
             for (ObjectNode group : Json.objectsAt(Json.parse(file.readAllBytes()), "cases")) {
-                AuditPolicy policy = PolicyFile.parse(withHead(Json.objectAt(group, "policy")));
+                AuditPolicy policy = AuditPolicyFile.parse(withHead(Json.objectAt(group, "policy")));
                 for (ObjectNode row : Json.objectsAt(group, "requests")) {
                     String name = rows.size() + " " + Json.text(row, "request");
                     rows.add(DynamicTest.dynamicTest(name, () -> check(policy, row)));
@@ -64,12 +64,12 @@ class UpstreamAuditTest {
         var call = call(line[0], line[1]);
         List<String> groups = row.path("groups").valueStream().map(JsonNode::asString).toList();
         var user = new User(Json.text(row, "user"), "", groups, Map.of());
-        AuditPolicy.Decision decision = policy.decide(user, call.info());
+        AuditPolicy.RequestAuditConfig decision = policy.decide(user, call.info());
         assertThat(decision.level().wireName()).isEqualTo(Json.text(row, "level"));
 
         var events = new ArrayList<ObjectNode>();
         var asked =
-                new Asked(
+                new AuditRequestInfo(
                         "id",
                         user,
                         call.info(),
@@ -127,7 +127,7 @@ class UpstreamAuditTest {
         return shown.put("stage", Json.text(event, "stage"));
     }
 
-    private static Call call(String method, String uri) {
+    private static RequestContext call(String method, String uri) {
         String[] parts = uri.split("\\?", 2);
         var values = new HashMap<String, List<String>>();
         if (parts.length > 1) {
@@ -137,6 +137,6 @@ class UpstreamAuditTest {
                             values.put(each[0], List.of(URLDecoder.decode(each[1], UTF_8))));
         }
         var query = new QueryParameters(values);
-        return new Call(RequestInfos.parse(method, parts[0], query), query, new LongAdder());
+        return new RequestContext(RequestInfoFactory.parse(method, parts[0], query), query, new LongAdder());
     }
 }

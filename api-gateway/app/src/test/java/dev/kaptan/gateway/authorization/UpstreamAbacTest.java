@@ -1,13 +1,13 @@
 package dev.kaptan.gateway.authorization;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.PermissionChecker;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.authorization.Permissions;
-import dev.kaptan.api.engine.request.QueryParameters;
-import dev.kaptan.api.engine.request.RequestInfo;
-import dev.kaptan.api.engine.request.RequestInfos;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** What Kubernetes answered; the first line of the table says how it was asked. */
 class UpstreamAbacTest {
 
-    private static final AbacPolicy POLICY = AbacPolicy.read(resource("abac-policy.jsonl"));
+    private static final AbacAuthorizer POLICY = AbacAuthorizer.read(resource("abac-policy.jsonl"));
 
     private static Path resource(String name) {
         try {
@@ -47,14 +47,14 @@ class UpstreamAbacTest {
         List<String> groups = row.get(1).isEmpty() ? List.of() : List.of(row.get(1).split(",", -1));
         var user = new User(row.get(0), "", groups, Map.of());
 
-        var refusal = new Permissions(POLICY).refusal(user, request(row.get(2), row.get(3)));
+        var refusal = new PermissionChecker(POLICY).refusal(user, request(row.get(2), row.get(3)));
 
         assertThat(refusal == null ? "" : refusal.getMessage()).isEqualTo(row.get(5));
     }
 
     private static RequestInfo request(String method, String url) {
         boolean watch = url.endsWith("?watch=true");
-        return RequestInfos.parse(
+        return RequestInfoFactory.parse(
                 method,
                 watch ? url.substring(0, url.indexOf('?')) : url,
                 watch
@@ -66,6 +66,6 @@ class UpstreamAbacTest {
     void namesTheLineThatMeansNothing(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("p"), "# first\n{\"apiVersion\": \"v2\"}\n");
 
-        assertThatThrownBy(() -> AbacPolicy.read(file)).hasMessageContaining("line 2: must have");
+        assertThatThrownBy(() -> AbacAuthorizer.read(file)).hasMessageContaining("line 2: must have");
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.etcd;
 
-import dev.kaptan.gateway.FreePort;
+import dev.kaptan.gateway.FreePorts;
 import dev.kaptan.gateway.TestPki;
 
 import java.io.File;
@@ -25,8 +25,8 @@ final class EtcdProcess implements AutoCloseable {
     private final Path binary;
     private final Path data;
     private final List<String> tls;
-    private final int clientPort = FreePort.any();
-    private final int peerPort = FreePort.any();
+    private final int clientPort = FreePorts.any();
+    private final int peerPort = FreePorts.any();
     private Process process;
 
     EtcdProcess(Path data) throws IOException {

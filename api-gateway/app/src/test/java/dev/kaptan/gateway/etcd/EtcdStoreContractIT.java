@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.etcd;
 
-import dev.kaptan.api.engine.store.KeyValueStore;
-import dev.kaptan.api.engine.store.KeyValueStoreContract;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStoreContract;
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.KVGrpc;
 
@@ -32,14 +32,14 @@ class EtcdStoreContractIT extends KeyValueStoreContract {
     @Override
     protected KeyValueStore create() throws Exception {
         etcd = start(folder.resolve("data"));
-        return new LateProgress(
+        return new DelayedProgressStore(
                 new EtcdStore(etcd.endpoints(), Clock.systemUTC(), new SimpleMeterRegistry()));
     }
 
     @Override
     protected void compact(KeyValueStore store, long revision) {
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            var channel = Reconnection.of(etcd.endpoints(), executor).channel();
+            var channel = ReconnectingChannel.of(etcd.endpoints(), executor).channel();
             KVGrpc.newBlockingStub(channel)
                     .compact(CompactionRequest.newBuilder().setRevision(revision).build());
             channel.shutdownNow();

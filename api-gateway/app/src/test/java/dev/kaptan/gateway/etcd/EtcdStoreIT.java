@@ -1,12 +1,12 @@
 package dev.kaptan.gateway.etcd;
 
+import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
+import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.etcd.api.CompactionRequest;
+import dev.kaptan.etcd.api.KVGrpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.store.KeyValueStore.Outcome;
-import dev.kaptan.api.engine.store.StoreException;
-import dev.kaptan.etcd.api.CompactionRequest;
-import dev.kaptan.etcd.api.KVGrpc;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -57,12 +57,12 @@ class EtcdStoreIT {
 
     private long put(String key, String value, long expected) {
         var outcome = store.put(key, value.getBytes(StandardCharsets.UTF_8), expected);
-        return ((Outcome.Done) outcome).revision();
+        return ((WriteOutcome.Done) outcome).revision();
     }
 
     private void compact(long revision) {
         var channel =
-                Reconnection.of(etcd.endpoints(), Executors.newVirtualThreadPerTaskExecutor())
+                ReconnectingChannel.of(etcd.endpoints(), Executors.newVirtualThreadPerTaskExecutor())
                         .channel();
         KVGrpc.newBlockingStub(channel)
                 .compact(CompactionRequest.newBuilder().setRevision(revision).build());
@@ -169,7 +169,7 @@ class EtcdStoreIT {
         try (var podWatch = store.watch("/pods/", now, pods);
                 var nodeWatch = store.watch("/nodes/", now, nodes)) {
             for (int i = 0; i < 100 && (pods.isEmpty() || nodes.isEmpty()); i++) {
-                new LateProgress(store).requestProgress();
+                new DelayedProgressStore(store).requestProgress();
             }
             assertThat(List.of(pods.next(), nodes.next())).containsOnly("progress " + now);
         }
@@ -179,8 +179,8 @@ class EtcdStoreIT {
     void deletesWhatExpires() throws Exception {
         var seen = new RecordingListener();
         var created = store.putExpiring("/events/e", new byte[] {'1'}, 0, 1);
-        assertThat(created).isInstanceOf(Outcome.Done.class);
-        try (var watch = store.watch("/events/", ((Outcome.Done) created).revision(), seen)) {
+        assertThat(created).isInstanceOf(WriteOutcome.Done.class);
+        try (var watch = store.watch("/events/", ((WriteOutcome.Done) created).revision(), seen)) {
             assertThat(seen.next()).isEqualTo("put /events/e 1");
             assertThat(seen.next()).isEqualTo("delete /events/e was 1");
         }

@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.etcd;
 
+import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
+import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.gateway.TestPki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.api.engine.store.KeyValueStore.Outcome;
-import dev.kaptan.api.engine.store.StoreException;
-import dev.kaptan.gateway.TestPki;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -76,7 +76,7 @@ class EtcdStoreOverTlsIT {
             throws Exception {
         try (var store = store(uri, trusted, identity, PATIENCE)) {
             var seen = new RecordingListener();
-            var put = (Outcome.Done) store.put("/a", new byte[] {'1'}, modRevision(store));
+            var put = (WriteOutcome.Done) store.put("/a", new byte[] {'1'}, modRevision(store));
             try (var watch = store.watch("/a", put.revision(), seen)) {
                 assertThat(seen.next()).startsWith("put /a 1");
             }

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.etcd;
 
-import dev.kaptan.api.engine.store.KeyValueStore.Event;
-import dev.kaptan.api.engine.store.KeyValueStore.Listener;
-import dev.kaptan.api.engine.store.StoreException;
+import dev.kaptan.api.engine.storage.KeyValueStore.Event;
+import dev.kaptan.api.engine.storage.KeyValueStore.Listener;
+import dev.kaptan.api.engine.storage.StoreException;
 
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -30,7 +30,7 @@ final class RecordingListener implements Listener {
         return text(put.entry()) + (previous == null ? "" : " was " + text(previous));
     }
 
-    private static String text(dev.kaptan.api.engine.store.KeyValueStore.Entry entry) {
+    private static String text(dev.kaptan.api.engine.storage.KeyValueStore.Entry entry) {
         return new String(entry.value(), java.nio.charset.StandardCharsets.UTF_8);
     }
 

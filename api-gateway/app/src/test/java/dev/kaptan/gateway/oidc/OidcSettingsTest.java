@@ -1,9 +1,9 @@
 package dev.kaptan.gateway.oidc;
 
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +44,7 @@ class OidcSettingsTest {
                                     "username": {"claim": "sub", "prefix": "u:"}, "groups": {"claim": "groups", "prefix": "g:"}},
                                   "claimValidationRules": [{"claim": "hd", "requiredValue": "example.com"}]}]}
                                 """));
-        Issuer issuer = settings("sub", "").issuer();
+        OidcIssuer issuer = settings("sub", "").issuer();
         assertThat(issuer.url()).isEqualTo("https://a.example");
         assertThat(issuer.algorithms()).containsExactly("ES256");
     }

@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.security;
 
+import dev.kaptan.api.model.json.Yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.model.json.Yaml;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

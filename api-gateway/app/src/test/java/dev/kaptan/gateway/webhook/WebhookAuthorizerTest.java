@@ -1,16 +1,16 @@
 package dev.kaptan.gateway.webhook;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.Authorizer.Decision;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.gateway.webhook.WebhookAuthorizer.WebhookSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
-import dev.kaptan.api.engine.request.QueryParameters;
-import dev.kaptan.api.engine.request.RequestInfo;
-import dev.kaptan.api.engine.request.RequestInfos;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.webhook.WebhookAuthorizer.Settings;
 
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class WebhookAuthorizerTest {
     private String status = "{\"allowed\": true, \"reason\": \"because\"}";
 
     private static RequestInfo get(String path) {
-        return RequestInfos.parse("GET", path, QueryParameters.NONE);
+        return RequestInfoFactory.parse("GET", path, QueryParameters.NONE);
     }
 
     private ObjectNode answer(ObjectNode review, Duration timeout) throws IOException {
@@ -47,7 +47,7 @@ class WebhookAuthorizerTest {
 
     private WebhookAuthorizer authorizer(boolean denies, String... conditions) {
         var settings =
-                new Settings(
+                new WebhookSettings(
                         "company",
                         "v1",
                         Duration.ofSeconds(3),

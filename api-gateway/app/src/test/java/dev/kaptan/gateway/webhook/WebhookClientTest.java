@@ -1,5 +1,10 @@
 package dev.kaptan.gateway.webhook;
 
+import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
+import dev.kaptan.api.engine.extension.webhook.WebhookCaller.WebhookEndpoint;
+import dev.kaptan.api.engine.extension.webhook.WebhookClient;
+import dev.kaptan.gateway.FakeHttpProxy;
+import dev.kaptan.gateway.TestPki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,11 +12,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpsServer;
 
-import dev.kaptan.api.engine.webhook.WebhookCaller.Endpoint;
-import dev.kaptan.api.engine.webhook.WebhookClient;
-import dev.kaptan.api.engine.webhook.WebhookFailure;
-import dev.kaptan.gateway.CompanyProxy;
-import dev.kaptan.gateway.TestPki;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,8 +91,8 @@ class WebhookClientTest {
         server.stop(0);
     }
 
-    private Endpoint endpoint(String path, String name, String authorities) {
-        return new Endpoint(
+    private WebhookEndpoint endpoint(String path, String name, String authorities) {
+        return new WebhookEndpoint(
                 URI.create("https://127.0.0.1:" + server.getAddress().getPort() + path),
                 name,
                 authorities,
@@ -103,9 +103,9 @@ class WebhookClientTest {
         return Files.readString(authority.authorityFile());
     }
 
-    private void fails(Endpoint endpoint, Duration timeout, String text) {
+    private void fails(WebhookEndpoint endpoint, Duration timeout, String text) {
         assertThatThrownBy(() -> client.post(endpoint, new byte[] {'1'}, timeout))
-                .isInstanceOf(WebhookFailure.class)
+                .isInstanceOf(WebhookCallException.class)
                 .hasMessageContaining(text);
     }
 
@@ -124,7 +124,7 @@ class WebhookClientTest {
     @Test
     void takesTheProxyOfACompanyToWebhooksOutsideOfTheClusterAlone() throws Exception {
         int port = server.getAddress().getPort();
-        try (var proxy = new CompanyProxy(port);
+        try (var proxy = new FakeHttpProxy(port);
                 var client = new WebhookClient(proxy.proxies())) {
             assertThat(client.post(endpoint("/echo", NAME, authorities()), new byte[] {'1'}, LONG))
                     .asString()
@@ -132,12 +132,12 @@ class WebhookClientTest {
             assertThat(proxy.connections).isEmpty();
 
             var outside = URI.create("https://hook.example.test/echo");
-            var endpoint = new Endpoint(outside, outside.getHost(), authorities(), "" + outside);
+            var endpoint = new WebhookEndpoint(outside, outside.getHost(), authorities(), "" + outside);
             assertThatThrownBy(() -> client.post(endpoint, new byte[] {'1'}, LONG))
                     .hasMessageContaining("not hook.example.test");
             assertThat(proxy.connections).contains("hook.example.test:443");
 
-            var review = WebhookServer.read(kubeconfig("review.example.test"), proxy.proxies());
+            var review = KubeconfigWebhookClient.read(kubeconfig("review.example.test"), proxy.proxies());
             assertThatThrownBy(() -> review.post(new byte[] {'1'}, LONG))
                     .isInstanceOf(IOException.class);
             assertThat(proxy.connections).contains("review.example.test:443");
@@ -163,7 +163,7 @@ class WebhookClientTest {
         try (var socket = tls.createServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.startVirtualThread(() -> answerEachConnectionOnce(socket));
             var uri = URI.create("https://127.0.0.1:" + socket.getLocalPort() + "/");
-            var endpoint = new Endpoint(uri, NAME, authorities(), "https://" + NAME + "/");
+            var endpoint = new WebhookEndpoint(uri, NAME, authorities(), "https://" + NAME + "/");
             for (int i = 0; i < 30; i++) {
                 assertThat(client.post(endpoint, "{}".getBytes(UTF_8), LONG))
                         .asString()

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.auth.TokenAuthenticator;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.discovery.HealthCheck;
-import dev.kaptan.api.engine.flow.FlowRules;
-import dev.kaptan.api.engine.request.ApiRequest;
-import dev.kaptan.api.engine.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
+import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.status.ApiException;
 
 import java.util.List;
@@ -17,13 +17,11 @@ import java.util.List;
 public interface ApiServer extends AutoCloseable {
 
     /**
-     * Starts a server: brings the bootstrap objects about (namespaces, RBAC, the Service {@code
-     * kubernetes}) and answers from then on.
-     *
-     * @throws dev.kaptan.api.engine.store.StoreException where the store cannot be reached
+     * Starts a server: brings the bootstrap objects about (namespaces, RBAC, the Service {@code kubernetes}) and answers from then on.
+     * @throws dev.kaptan.api.engine.storage.StoreException where the store cannot be reached
      */
     static ApiServer start(ApiServerConfig config) {
-        return Engine.start(config);
+        return ApiServerEngine.start(config);
     }
 
     /**
@@ -37,7 +35,7 @@ public interface ApiServer extends AutoCloseable {
     Authorizer authorizer();
 
     /** How requests share the server, answered from memory. The caller keeps to it. */
-    FlowRules flowRules();
+    FlowControlRules flowRules();
 
     /**
      * Verifies the tokens that objects of the cluster stand behind: those of service accounts, with

@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine;
 
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.aggregation.AggregationConfig;
-import dev.kaptan.api.engine.auth.TokenAuthenticator;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authorization.AuthorizerOrder;
-import dev.kaptan.api.engine.component.ComponentReader;
-import dev.kaptan.api.engine.metrics.UsageReader;
-import dev.kaptan.api.engine.store.KeyValueStore;
-import dev.kaptan.api.engine.store.StoredValues;
-import dev.kaptan.api.engine.webhook.WebhookCaller;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
+import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
+import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
+import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.ValueTransformer;
 
 import java.security.PrivateKey;
 import java.security.PublicKey;
@@ -37,7 +37,7 @@ import java.util.random.RandomGenerator;
  */
 public record ApiServerConfig(
         KeyValueStore store,
-        StoredValues storedValues,
+        ValueTransformer storedValues,
         Clock clock,
         RandomGenerator random,
         String serviceCidr,
@@ -50,8 +50,8 @@ public record ApiServerConfig(
         AuthorizerOrder authorizers,
         AdmissionConfig admission,
         WebhookCaller webhooks,
-        UsageReader usage,
-        ComponentReader components,
+        KubeletStatsReader usage,
+        ComponentHealthReader components,
         AggregationConfig extensions) {
 
     public ApiServerConfig {

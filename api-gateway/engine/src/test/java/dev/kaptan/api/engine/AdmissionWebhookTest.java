@@ -1,19 +1,19 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.audit.AuditAnnotations;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
-import dev.kaptan.api.engine.store.KeyValueStore;
-import dev.kaptan.api.engine.webhook.WebhookFailure;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -219,7 +219,7 @@ class AdmissionWebhookTest {
             webhooks.put(
                     path,
                     review -> {
-                        throw new WebhookFailure("gone");
+                        throw new WebhookCallException("gone");
                     });
         }
         configure(MUTATING, "m", webhook("m", "\"failurePolicy\": \"Ignore\""));
@@ -393,7 +393,7 @@ class AdmissionWebhookTest {
         webhooks.put(
                 "/v",
                 review -> {
-                    throw new WebhookFailure("gone");
+                    throw new WebhookCallException("gone");
                 });
         String everything =
                 """

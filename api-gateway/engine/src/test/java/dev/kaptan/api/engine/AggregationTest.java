@@ -1,16 +1,16 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
+import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.aggregation.AggregationConfig;
-import dev.kaptan.api.engine.aggregation.ExtensionCaller;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,16 +65,16 @@ class AggregationTest {
         server.close();
     }
 
-    private ExtensionCaller.Answer answer(
-            ApiResponse.Extension target, String path, Duration timeout)
+    private ExtensionServerInvoker.ExtensionResponse answer(
+            ApiResponse.ExtensionServer target, String path, Duration timeout)
             throws IOException, InterruptedException {
         if (hangs) {
             over.await();
         }
         String document = documents.get(path);
         return document == null
-                ? new ExtensionCaller.Answer(404, new byte[0])
-                : new ExtensionCaller.Answer(200, document.getBytes(UTF_8));
+                ? new ExtensionServerInvoker.ExtensionResponse(404, new byte[0])
+                : new ExtensionServerInvoker.ExtensionResponse(200, document.getBytes(UTF_8));
     }
 
     private void register(String service) {
@@ -176,7 +176,7 @@ class AggregationTest {
         for (String path : new String[] {"/apis/ext.io/v1", "/apis/ext.io/v1/a/b?c=d"}) {
             assertThat(server.send(call("POST", path, "")))
                     .isEqualTo(
-                            new ApiResponse.Extension(
+                            new ApiResponse.ExtensionServer(
                                     "10.1.0.7", 8443, "ext.default.svc", "", true));
         }
     }
@@ -246,7 +246,7 @@ class AggregationTest {
     @Test
     void versionsOfDefinitionsComeAndGoWithThem() throws Exception {
         String definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-        new Definitions(server).create("crontabs");
+        new TestCrds(server).create("crontabs");
         await(() -> names().contains("v1.example.com"));
         server.delete(definitions + "/crontabs.example.com");
         await(() -> !names().contains("v1.example.com"));

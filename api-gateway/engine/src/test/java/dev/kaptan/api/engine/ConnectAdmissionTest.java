@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Proxy;
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.request.ApiResponse.NodeStream;
-import dev.kaptan.api.engine.request.ApiResponse.Proxy;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,11 +22,11 @@ class CustomKindsTest {
                     + "\"spec\":{\"cronSpec\":\"x\",\"replicas\":2}}";
 
     private final TestServer cluster = new TestServer();
-    private final Definitions definitions = new Definitions(cluster);
+    private final TestCrds definitions = new TestCrds(cluster);
 
     @BeforeEach
     void define() {
-        ObjectNode definition = Definitions.definition("crontabs");
+        ObjectNode definition = TestCrds.definition("crontabs");
         ObjectNode version = Json.objectsAt(definition, "spec", "versions").getFirst();
         version.putArray("selectableFields").addObject().put("jsonPath", ".spec.cronSpec");
         version.putArray("additionalPrinterColumns")
@@ -154,7 +154,7 @@ class CustomKindsTest {
         assertThat(cluster.get("/openapi/v3/apis/example.com/v1").path("paths").toString())
                 .contains("application/merge-patch+json")
                 .doesNotContain("strategic-merge-patch");
-        cluster.delete(Definitions.PATH + "/crontabs.example.com");
+        cluster.delete(TestCrds.PATH + "/crontabs.example.com");
         definitions.awaitCode("/apis/example.com", 404);
         assertThat(cluster.get("/openapi/v3").path("paths").toString())
                 .isNotEqualTo(hash)

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class CustomResourceTest {
     private static final String TABS = "/apis/example.com/v1/namespaces/default/crontabs";
 
     private final TestServer cluster = new TestServer();
-    private final Definitions definitions = new Definitions(cluster);
+    private final TestCrds definitions = new TestCrds(cluster);
 
     @AfterEach
     void close() {
@@ -49,9 +49,9 @@ class CustomResourceTest {
         definitions.create("crontabs");
         definitions.awaitCondition("crontabs.example.com", "Established");
         cluster.post(TABS, tab("a", 1));
-        try (var watch = new ReadWatch(cluster, TABS + "?watch=1", "application/json")) {
+        try (var watch = new BackgroundWatch(cluster, TABS + "?watch=1", "application/json")) {
             watch.expect("ADDED", "a");
-            ObjectNode answer = cluster.delete(Definitions.PATH + "/crontabs.example.com");
+            ObjectNode answer = cluster.delete(TestCrds.PATH + "/crontabs.example.com");
             assertThat(Json.text(answer, "metadata", "deletionTimestamp")).isNotEmpty();
             watch.expect("DELETED", "a");
             watch.awaitEnd();

@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
-import dev.kaptan.api.engine.webhook.WebhookFailure;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class CustomVersionsTest {
                     new InMemoryKeyValueStore(clock),
                     AdmissionConfig.BUILT_IN,
                     (endpoint, json, timeout) -> Json.bytes(webhook.apply(Json.parseObject(json))));
-    private final Definitions definitions = new Definitions(cluster);
+    private final TestCrds definitions = new TestCrds(cluster);
 
     @AfterEach
     void close() {
@@ -65,7 +65,7 @@ class CustomVersionsTest {
     }
 
     private static ObjectNode twoVersions(boolean byWebhook) {
-        ObjectNode definition = Definitions.definition("crontabs");
+        ObjectNode definition = TestCrds.definition("crontabs");
         ObjectNode v2 =
                 Json.parseObject(
                         """
@@ -124,7 +124,7 @@ class CustomVersionsTest {
         versions.getLast().put("storage", true);
         ObjectNode changed =
                 cluster.merge(
-                        Definitions.PATH + "/crontabs.example.com",
+                        TestCrds.PATH + "/crontabs.example.com",
                         "{\"spec\":" + definition.path("spec") + "}");
         assertThat(Json.at(changed, "status", "storedVersions")).hasToString("[\"v1\",\"v2\"]");
         cluster.post(V1, tab("b", "{\"cronSpec\":\"y\"}"));
@@ -137,7 +137,7 @@ class CustomVersionsTest {
     @Test
     void asksTheWebhookForOtherVersions() throws Exception {
         definitions.serve(twoVersions(true));
-        try (var watch = new ReadWatch(cluster, V2 + "?watch=1", "application/json")) {
+        try (var watch = new BackgroundWatch(cluster, V2 + "?watch=1", "application/json")) {
             cluster.post(V1, tab("a", "{\"cronSpec\":\"h:1\"}"));
             assertThat(watch.next().path("object").path("spec"))
                     .hasToString("{\"host\":\"h\",\"port\":\"1\"}");
@@ -154,7 +154,7 @@ class CustomVersionsTest {
         cluster.post(V1, tab("a", "{\"cronSpec\":\"h:1\"}"));
         webhook =
                 review -> {
-                    throw new WebhookFailure("timed out");
+                    throw new WebhookCallException("timed out");
                 };
         assertThat(failure(V2 + "/a"))
                 .isEqualTo(

@@ -24,7 +24,7 @@ class DeletedDefaultsTest {
             cluster.merge(EDITED, "{\"subjects\":[]}");
             deleted.forEach(cluster::delete);
 
-            deleted.forEach(path -> new Definitions(cluster).awaitCode(path, 200));
+            deleted.forEach(path -> new TestCrds(cluster).awaitCode(path, 200));
 
             assertThat(cluster.get(EDITED).path("subjects")).isEmpty();
         }

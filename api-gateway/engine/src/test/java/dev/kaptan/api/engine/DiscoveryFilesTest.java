@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All that a new server tells of its API, word by word. {@code mvn -pl api-engine -am test
+ * All that a new server tells of its API, word by word. {@code mvn -pl api-gateway/engine -am test
  * -Dtest=DiscoveryFilesTest -Dkaptan.rewrite=golden -Dsurefire.failIfNoSpecifiedTests=false} writes
  * the files.
  */

@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.text;
 import static dev.kaptan.api.engine.TestServer.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

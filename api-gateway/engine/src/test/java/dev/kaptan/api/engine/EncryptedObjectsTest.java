@@ -1,5 +1,13 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
+import dev.kaptan.api.engine.storage.encryption.StorageReencryptor;
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,14 +15,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kaptan.api.engine.encryption.EncryptionFile;
-import dev.kaptan.api.engine.encryption.EncryptionKeys;
-import dev.kaptan.api.engine.encryption.Reencryption;
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
-import dev.kaptan.api.engine.store.KeyValueStore;
-import dev.kaptan.api.engine.store.StoreException;
-import dev.kaptan.api.engine.store.StoredValues;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,11 +44,11 @@ class EncryptedObjectsTest {
     @BeforeEach
     void makeKeys() throws IOException {
         file = folder.resolve("encryption.yaml");
-        Files.writeString(file, EncryptionKeys.first(Instant.now()));
+        Files.writeString(file, EncryptionConfigEditor.first(Instant.now()));
     }
 
     private TestServer server() {
-        return new TestServer(store, EncryptionFile.read(file));
+        return new TestServer(store, ReloadingEncryptionConfig.read(file));
     }
 
     private static String secret(String name, String value) {
@@ -122,13 +122,13 @@ class EncryptedObjectsTest {
 
     @Test
     void plainSecretsOfAnOlderClusterAreReadAndEncryptedByTheFirstPass() {
-        try (var old = new TestServer(store, StoredValues.PLAIN);
+        try (var old = new TestServer(store, ValueTransformer.PLAIN);
                 var server = server()) {
             old.post(SECRETS, secret("login", "s3cret"));
             assertThat(stored("login")).startsWith("{");
             assertThat(password(server.get(SECRETS + "/login"))).isEqualTo("czNjcmV0");
 
-            var pass = new Reencryption(store, EncryptionFile.read(file));
+            var pass = new StorageReencryptor(store, ReloadingEncryptionConfig.read(file));
             assertThat(pass.plain()).isEqualTo(1);
             assertThat(pass.run().rewritten()).isEqualTo(1);
             assertThat(pass.plain()).isZero();
@@ -143,21 +143,21 @@ class EncryptedObjectsTest {
         try (var one = server();
                 var other = server()) {
             one.post(SECRETS, secret("login", "s3cret"));
-            String before = EncryptionKeys.of(store.get(KEY + "login").value());
+            String before = EncryptionConfigEditor.of(store.get(KEY + "login").value());
             Files.writeString(
-                    file, EncryptionKeys.withNewKey(Files.readString(file), Instant.now()));
-            new Reencryption(store, EncryptionFile.read(file)).run();
+                    file, EncryptionConfigEditor.withNewKey(Files.readString(file), Instant.now()));
+            new StorageReencryptor(store, ReloadingEncryptionConfig.read(file)).run();
 
-            String after = EncryptionKeys.of(store.get(KEY + "login").value());
+            String after = EncryptionConfigEditor.of(store.get(KEY + "login").value());
             assertThat(after).isNotEqualTo(before);
-            assertThat(EncryptionKeys.in(Files.readString(file)))
+            assertThat(EncryptionConfigEditor.in(Files.readString(file)))
                     .containsExactlyInAnyOrder(before, after);
-            Files.writeString(file, EncryptionKeys.without(Files.readString(file), Set.of(after)));
-            assertThat(EncryptionKeys.in(Files.readString(file))).containsExactly(after);
+            Files.writeString(file, EncryptionConfigEditor.without(Files.readString(file), Set.of(after)));
+            assertThat(EncryptionConfigEditor.in(Files.readString(file))).containsExactly(after);
             assertThat(password(one.get(SECRETS + "/login"))).isEqualTo("czNjcmV0");
             assertThat(password(other.get(SECRETS + "/login"))).isEqualTo("czNjcmV0");
             other.post(SECRETS, secret("later", "s3cret"));
-            assertThat(EncryptionKeys.of(store.get(KEY + "later").value())).isEqualTo(after);
+            assertThat(EncryptionConfigEditor.of(store.get(KEY + "later").value())).isEqualTo(after);
         }
     }
 
@@ -166,8 +166,8 @@ class EncryptedObjectsTest {
         try (var server = server()) {
             server.post(SECRETS, secret("lost", "s3cret"));
         }
-        String lost = EncryptionKeys.of(store.get(KEY + "lost").value());
-        Files.writeString(file, EncryptionKeys.first(Instant.now()));
+        String lost = EncryptionConfigEditor.of(store.get(KEY + "lost").value());
+        Files.writeString(file, EncryptionConfigEditor.first(Instant.now()));
         try (var server = server()) {
             server.post(SECRETS, secret("found", "s3cret"));
             assertThat(server.failure(call("GET", SECRETS + "/lost", "")).status().message())
@@ -175,7 +175,7 @@ class EncryptedObjectsTest {
             assertThat(Json.objectsAt(server.get(SECRETS), "items"))
                     .extracting(item -> Json.text(item, "metadata", "name"))
                     .containsExactly("found");
-            assertThat(new Reencryption(store, EncryptionFile.read(file)).run().unreadable())
+            assertThat(new StorageReencryptor(store, ReloadingEncryptionConfig.read(file)).run().unreadable())
                     .singleElement()
                     .asString()
                     .contains(lost);
@@ -186,9 +186,9 @@ class EncryptedObjectsTest {
     @Test
     void aSecretThatCannotBeReadYetIsNotTakenForDeleted() {
         var missing = new AtomicInteger(3);
-        StoredValues keys = EncryptionFile.read(file);
+        ValueTransformer keys = ReloadingEncryptionConfig.read(file);
         var late =
-                new StoredValues() {
+                new ValueTransformer() {
                     @Override
                     public byte[] seal(String resource, String key, byte[] plain) {
                         return keys.seal(resource, key, plain);
@@ -221,7 +221,7 @@ class EncryptedObjectsTest {
 
     @Test
     void aValueThatWasMovedToAnotherPlaceIsRefused() {
-        var values = EncryptionFile.read(file);
+        var values = ReloadingEncryptionConfig.read(file);
         byte[] sealed = values.seal("secrets", KEY + "a", "{}".getBytes(ISO_8859_1));
         assertThat(values.open("secrets", KEY + "a", sealed)).asString(ISO_8859_1).isEqualTo("{}");
         assertThatThrownBy(() -> values.open("secrets", KEY + "b", sealed))

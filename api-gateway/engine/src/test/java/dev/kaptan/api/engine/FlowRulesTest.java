@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.request.QueryParameters;
-import dev.kaptan.api.engine.request.RequestInfos;
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,7 +72,7 @@ class FlowRulesTest {
     void upstreamsDefaultsDecide(
             String user, String group, String request, String schema, String level, String flow) {
         var line = request.split(" ");
-        var info = RequestInfos.parse(line[0], line[1], QueryParameters.NONE);
+        var info = RequestInfoFactory.parse(line[0], line[1], QueryParameters.NONE);
         var found = server.server.flowRules().flow(User.of(user, group), info);
         assertThat(found).isNotNull();
         assertThat(found.schema()).isEqualTo(schema);

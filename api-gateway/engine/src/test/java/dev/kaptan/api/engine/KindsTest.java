@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

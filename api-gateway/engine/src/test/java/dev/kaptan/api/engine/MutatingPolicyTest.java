@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -275,7 +275,7 @@ class MutatingPolicyTest {
     /** What is stored under one kind and calls itself another can be read by nobody. */
     @Test
     void customObjectsKeepTheirKind() {
-        new Definitions(cluster).serve(Definitions.definition("crontabs"));
+        new TestCrds(cluster).serve(TestCrds.definition("crontabs"));
         String rules =
                 """
                 {"matchConstraints": {"resourceRules": [{"apiGroups": ["example.com"], "apiVersions": ["v1"],

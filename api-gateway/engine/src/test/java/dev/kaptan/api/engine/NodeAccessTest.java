@@ -1,26 +1,26 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.NodeRestriction;
+import dev.kaptan.api.engine.admission.WriteSideEffects;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.PermissionChecker;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.engine.registry.ResourceRegistry;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.admission.Effects;
-import dev.kaptan.api.engine.admission.NodeRestriction;
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.authorization.Permissions;
-import dev.kaptan.api.engine.request.QueryParameters;
-import dev.kaptan.api.engine.request.RequestInfo;
-import dev.kaptan.api.engine.request.RequestInfos;
-import dev.kaptan.api.engine.resource.Resource;
-import dev.kaptan.api.engine.resource.ResourceRegistry;
-import dev.kaptan.api.engine.store.StoredValues;
-import dev.kaptan.api.model.builtin.BuiltInKinds;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,12 +111,12 @@ class NodeAccessTest {
                 query.put(value[0], List.of(URLDecoder.decode(value[1], UTF_8)));
             }
         }
-        return RequestInfos.parse(method, parts[0], new QueryParameters(query));
+        return RequestInfoFactory.parse(method, parts[0], new QueryParameters(query));
     }
 
     /** What the user is told; empty if it may. */
     private String answer(User user, RequestInfo info) {
-        var refusal = new Permissions(cluster.server.authorizer()).refusal(user, info);
+        var refusal = new PermissionChecker(cluster.server.authorizer()).refusal(user, info);
         return refusal == null ? "" : refusal.getMessage();
     }
 
@@ -233,7 +233,7 @@ class NodeAccessTest {
     private String restriction(
             String operation, String resource, ObjectNode old, ObjectNode object) {
         try (var registry =
-                new ResourceRegistry(BuiltInKinds.kinds(), cluster.store, StoredValues.PLAIN)) {
+                new ResourceRegistry(BuiltInKinds.kinds(), cluster.store, ValueTransformer.PLAIN)) {
             var input =
                     Json.object()
                             .put("op", operation)
@@ -261,7 +261,7 @@ class NodeAccessTest {
         store("pods/ns/p1", pod("p1", "u1", "n1"));
         store("pods/ns/p2", pod("p2", "u2", "n2"));
         try (var registry =
-                new ResourceRegistry(BuiltInKinds.kinds(), cluster.store, StoredValues.PLAIN)) {
+                new ResourceRegistry(BuiltInKinds.kinds(), cluster.store, ValueTransformer.PLAIN)) {
             var table = Json.parseObject(text("node-restriction.json").getBytes(UTF_8));
             int tried = 0;
             for (ObjectNode row : Json.objectsAt(table, "cases")) {
@@ -283,12 +283,12 @@ class NodeAccessTest {
         return answer.equals("pod \"p9\" not found") ? "pods \"p9\" not found" : answer;
     }
 
-    private static Resource resource(ResourceRegistry registry, ObjectNode input) {
+    private static ServedResource resource(ResourceRegistry registry, ObjectNode input) {
         var name = Json.text(input, "resource").split("/")[0].split("\\.", 2);
         return registry.current().find(name.length < 2 ? "" : name[1], "v1", name[0]);
     }
 
-    private static String refusal(ResourceRegistry registry, Resource resource, ObjectNode input) {
+    private static String refusal(ResourceRegistry registry, ServedResource resource, ObjectNode input) {
         var parts = Json.text(input, "resource").split("/");
         var object = (ObjectNode) input.get("object");
         var user = Json.text(input, "user").isEmpty() ? N1.name() : Json.text(input, "user");
@@ -306,7 +306,7 @@ class NodeAccessTest {
                         user.equals("admin") ? User.of(user) : User.of(user, "system:nodes"),
                         false,
                         Json.object(),
-                        new Effects());
+                        new WriteSideEffects());
         try {
             new NodeRestriction(registry.current()).validate(request);
             return "allowed";

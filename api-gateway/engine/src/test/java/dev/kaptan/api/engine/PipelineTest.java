@@ -1,18 +1,18 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.Reservation;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.Reservation;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.request.ApiResponse;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.request.ApiResponse.NodeStream;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

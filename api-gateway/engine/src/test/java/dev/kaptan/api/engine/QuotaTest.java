@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

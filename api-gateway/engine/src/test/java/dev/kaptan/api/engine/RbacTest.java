@@ -1,5 +1,10 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.Authorizer.Decision;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 import static dev.kaptan.api.engine.TestServer.code;
 
@@ -7,11 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
-import dev.kaptan.api.engine.request.QueryParameters;
-import dev.kaptan.api.engine.request.RequestInfos;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class RbacTest {
     }
 
     private Decision decide(User user, String method, String path) {
-        var info = RequestInfos.parse(method, path, QueryParameters.NONE);
+        var info = RequestInfoFactory.parse(method, path, QueryParameters.NONE);
         return cluster.server.authorizer().authorize(user, info);
     }
 

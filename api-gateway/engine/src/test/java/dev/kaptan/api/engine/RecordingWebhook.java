@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,17 +1,17 @@
 package dev.kaptan.api.engine;
 
-import static dev.kaptan.api.engine.TestServer.call;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import dev.kaptan.api.engine.resource.ResourceRegistry;
+import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.Kinds;
-import dev.kaptan.api.model.kind.StoredForm;
+import dev.kaptan.api.model.kind.StorageConversion;
+import static dev.kaptan.api.engine.TestServer.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +31,7 @@ class RegistryTest {
     private static final String WIDGET = "{\"metadata\":{\"name\":\"w\"},\"data\":{\"a\":\"1\"}}";
 
     private final TestServer cluster = new TestServer();
-    private final ResourceRegistry registry = ((Engine) cluster.server).registry();
+    private final ResourceRegistry registry = ((ApiServerEngine) cluster.server).registry();
 
     @AfterEach
     void close() {
@@ -39,7 +39,7 @@ class RegistryTest {
     }
 
     /** Stored as version v1, served as v2, where {@code data.a} is called {@code data.b}. */
-    private record RenamedField() implements StoredForm, KindStrategy {
+    private record RenamedField() implements StorageConversion, KindStrategy {
         @Override
         public String group() {
             return "example.com";
@@ -70,7 +70,7 @@ class RegistryTest {
         }
 
         @Override
-        public @Nullable StoredForm storedForm() {
+        public @Nullable StorageConversion storedForm() {
             return this;
         }
     }
@@ -126,7 +126,7 @@ class RegistryTest {
     @Test
     void forgetsAKindThatIsGone() throws Exception {
         serve(widget("v1", KindStrategy.PLAIN));
-        try (var widgets = new ReadWatch(cluster, V1 + "?watch=1", "application/json")) {
+        try (var widgets = new BackgroundWatch(cluster, V1 + "?watch=1", "application/json")) {
             cluster.post(V1, WIDGET);
             widgets.expect("ADDED", "w");
             serve();
@@ -140,7 +140,7 @@ class RegistryTest {
 
     @Test
     void leavesTheWatchesOfOtherKindsAlone() throws Exception {
-        try (var maps = new ReadWatch(cluster, MAPS + "?watch=1", "application/json")) {
+        try (var maps = new BackgroundWatch(cluster, MAPS + "?watch=1", "application/json")) {
             cluster.post(MAPS, "{\"metadata\":{\"name\":\"before\"}}");
             maps.expect("ADDED", "before");
             serve(widget("v1", KindStrategy.PLAIN));
@@ -153,7 +153,7 @@ class RegistryTest {
     @Test
     void servesWhatIsStoredOnceInEveryVersion() throws Exception {
         serve(widget("v1", KindStrategy.PLAIN), widget("v2", new RenamedField()));
-        try (var watch = new ReadWatch(cluster, V2 + "?watch=1", "application/json")) {
+        try (var watch = new BackgroundWatch(cluster, V2 + "?watch=1", "application/json")) {
             cluster.post(V1, WIDGET);
             ObjectNode event = watch.next();
             assertThat(Json.text(event, "object", "apiVersion")).isEqualTo("example.com/v2");

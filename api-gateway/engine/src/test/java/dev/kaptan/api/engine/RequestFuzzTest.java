@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,7 +62,7 @@ class RequestFuzzTest {
                     "resourceVersion=0&timeoutSeconds=1");
 
     private final SplittableRandom random = new SplittableRandom(SEED);
-    private final Damage damage = new Damage(random);
+    private final InputMutator damage = new InputMutator(random);
 
     @Test
     @Timeout(1200)
@@ -73,8 +73,8 @@ class RequestFuzzTest {
             corpus = Json.parse(file.readAllBytes());
         }
         try (var cluster = new TestServer()) {
-            var definitions = new Definitions(cluster);
-            definitions.serve(Definitions.definition("crontabs"));
+            var definitions = new TestCrds(cluster);
+            definitions.serve(TestCrds.definition("crontabs"));
             // The server writes this one by itself, which must not look like a refusal's write.
             definitions.awaitCode(
                     "/apis/apiregistration.k8s.io/v1/apiservices/v1.example.com", 200);

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
 
 import org.junit.jupiter.api.Test;
 

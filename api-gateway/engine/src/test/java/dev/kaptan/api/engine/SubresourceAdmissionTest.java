@@ -1,16 +1,16 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.TestServer.Call;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.Status;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.request.ApiResponse.Document;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.Status;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -188,11 +188,11 @@ class SubresourceAdmissionTest {
 
     @Test
     void aPolicyChangesTheScaleOfACustomObjectInAnotherVersion() {
-        ObjectNode definition = Definitions.definition("crontabs");
+        ObjectNode definition = TestCrds.definition("crontabs");
         var versions = Json.ensureObject(definition, "spec").withArray("versions");
         versions.add(
                 ((ObjectNode) versions.get(0)).deepCopy().put("name", "v2").put("storage", false));
-        new Definitions(cluster).serve(definition);
+        new TestCrds(cluster).serve(definition);
         String tabs = "/apis/example.com/v2/namespaces/default/crontabs";
         cluster.post(tabs, NAMED);
         policy(

@@ -1,26 +1,26 @@
 package dev.kaptan.api.engine;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.aggregation.AggregationConfig;
-import dev.kaptan.api.engine.auth.User;
+import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.AuthorizerOrder;
-import dev.kaptan.api.engine.component.ComponentReader;
-import dev.kaptan.api.engine.discovery.HealthCheck;
-import dev.kaptan.api.engine.metrics.UsageReader;
-import dev.kaptan.api.engine.request.ApiRequest;
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.engine.request.QueryParameters;
-import dev.kaptan.api.engine.request.RequestInfos;
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
-import dev.kaptan.api.engine.store.KeyValueStore;
-import dev.kaptan.api.engine.store.StoredValues;
-import dev.kaptan.api.engine.webhook.WebhookCaller;
+import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
+import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
+import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
+import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -65,7 +65,7 @@ final class TestServer implements AutoCloseable {
 
     TestServer(
             Clock clock, KeyValueStore store, AdmissionConfig admission, WebhookCaller webhooks) {
-        this(clock, store, admission, webhooks, UsageReader.NONE);
+        this(clock, store, admission, webhooks, KubeletStatsReader.NONE);
     }
 
     TestServer(
@@ -73,7 +73,7 @@ final class TestServer implements AutoCloseable {
             KeyValueStore store,
             AdmissionConfig admission,
             WebhookCaller webhooks,
-            UsageReader usage) {
+            KubeletStatsReader usage) {
         this(clock, store, admission, webhooks, usage, AggregationConfig.NONE);
     }
 
@@ -84,7 +84,7 @@ final class TestServer implements AutoCloseable {
                 store,
                 AdmissionConfig.BUILT_IN,
                 WebhookCaller.NONE,
-                UsageReader.NONE,
+                KubeletStatsReader.NONE,
                 extensions);
     }
 
@@ -93,36 +93,36 @@ final class TestServer implements AutoCloseable {
             KeyValueStore store,
             AdmissionConfig admission,
             WebhookCaller webhooks,
-            UsageReader usage,
+            KubeletStatsReader usage,
             AggregationConfig extensions) {
-        this(clock, store, StoredValues.PLAIN, admission, webhooks, usage, extensions);
+        this(clock, store, ValueTransformer.PLAIN, admission, webhooks, usage, extensions);
     }
 
     /** With objects that lie encrypted in the store. */
-    TestServer(KeyValueStore store, StoredValues values) {
+    TestServer(KeyValueStore store, ValueTransformer values) {
         this(
                 Clock.systemUTC(),
                 store,
                 values,
                 AdmissionConfig.BUILT_IN,
                 WebhookCaller.NONE,
-                UsageReader.NONE,
+                KubeletStatsReader.NONE,
                 AggregationConfig.NONE);
     }
 
-    private static List<ComponentReader.Component> components() {
+    private static List<ComponentHealthReader.ComponentCheckResult> components() {
         return List.of(
-                new ComponentReader.Component("scheduler", true, "ok"),
-                new ComponentReader.Component("controller-manager", false, "connection refused"));
+                new ComponentHealthReader.ComponentCheckResult("scheduler", true, "ok"),
+                new ComponentHealthReader.ComponentCheckResult("controller-manager", false, "connection refused"));
     }
 
     private TestServer(
             Clock clock,
             KeyValueStore store,
-            StoredValues values,
+            ValueTransformer values,
             AdmissionConfig admission,
             WebhookCaller webhooks,
-            UsageReader usage,
+            KubeletStatsReader usage,
             AggregationConfig extensions) {
         this.store = store;
         KeyPair keys = keys();
@@ -132,7 +132,7 @@ final class TestServer implements AutoCloseable {
                                 store,
                                 values,
                                 clock,
-                                new SharedRandom(42),
+                                new SynchronizedRandom(42),
                                 "10.96.0.0/16",
                                 PortRange.NODE_PORTS,
                                 "127.0.0.1",
@@ -174,10 +174,10 @@ final class TestServer implements AutoCloseable {
     }
 
     /** A seeded source that many threads may draw from. */
-    private static final class SharedRandom implements RandomGenerator {
+    private static final class SynchronizedRandom implements RandomGenerator {
         private final SplittableRandom random;
 
-        SharedRandom(long seed) {
+        SynchronizedRandom(long seed) {
             random = new SplittableRandom(seed);
         }
 
@@ -223,7 +223,7 @@ final class TestServer implements AutoCloseable {
         String path =
                 question < 0 ? call.pathAndQuery() : call.pathAndQuery().substring(0, question);
         var query = query(question < 0 ? "" : call.pathAndQuery().substring(question + 1));
-        var info = RequestInfos.parse(call.method(), path, query);
+        var info = RequestInfoFactory.parse(call.method(), path, query);
         return server.serve(
                 new ApiRequest(
                         call.method(),

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.store.InMemoryKeyValueStore;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,10 +48,10 @@ class TwoServersTest {
     }
 
     /** Runs a write for each writer, every other one on the other server. */
-    private <T> List<T> atOnce(int writers, Function<Writer, T> write) throws Exception {
+    private <T> List<T> atOnce(int writers, Function<ConcurrentWriter, T> write) throws Exception {
         var writes = new ArrayList<Callable<T>>();
         for (int i = 0; i < writers; i++) {
-            var writer = new Writer(i % 2 == 0 ? one : two, i);
+            var writer = new ConcurrentWriter(i % 2 == 0 ? one : two, i);
             writes.add(() -> write.apply(writer));
         }
         var results = new ArrayList<T>();
@@ -63,7 +63,7 @@ class TwoServersTest {
         return results;
     }
 
-    private record Writer(TestServer server, int number) {
+    private record ConcurrentWriter(TestServer server, int number) {
 
         /** As every client does whose change met another one. */
         JsonNode untilItFits(Callable<JsonNode> write) {
@@ -95,7 +95,7 @@ class TwoServersTest {
     }
 
     /** A patch, an apply with a manager of its own, or one more by reading and writing. */
-    private static JsonNode change(Writer writer) {
+    private static JsonNode change(ConcurrentWriter writer) {
         var server = writer.server();
         int number = writer.number();
         return switch (number / 2 % 3) {

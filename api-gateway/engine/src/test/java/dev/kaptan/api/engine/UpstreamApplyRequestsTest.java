@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpstreamApplyRequestsTest {
 
-    private static final Path TRUTH = Path.of("../api-model/src/test/resources/truth");
+    private static final Path TRUTH = Path.of("../../libraries/api-model/src/test/resources/truth");
     private static final String THINGS = "/apis/t.example.com/v1/namespaces/default/things/";
 
     /** Where only the code is upstream's. */
@@ -57,7 +57,7 @@ class UpstreamApplyRequestsTest {
                                 .getBytes(StandardCharsets.UTF_8));
         Json.ensureObject(Json.objectsAt(definition, "spec", "versions").getFirst(), "schema")
                 .set("openAPIV3Schema", read("apply-cases-schema.json").path("schema"));
-        new Definitions(cluster).serve(definition);
+        new TestCrds(cluster).serve(definition);
         cluster.post(
                 THINGS.substring(0, THINGS.length() - 1),
                 """

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.request.ApiResponse;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpstreamCustomObjectsTest {
 
-    private static final Path TRUTH = Path.of("../api-model/src/test/resources/truth");
+    private static final Path TRUTH = Path.of("../../libraries/api-model/src/test/resources/truth");
     private static final String CHECKS = "/apis/t.example.com/v1/namespaces/default/checks";
 
     private final TestServer cluster = new TestServer();
@@ -54,7 +54,7 @@ class UpstreamCustomObjectsTest {
                                 .getBytes(java.nio.charset.StandardCharsets.UTF_8));
         Json.ensureObject(Json.objectsAt(definition, "spec", "versions").getFirst(), "schema")
                 .set("openAPIV3Schema", read("crd-validation-schema.json").path("schema"));
-        new Definitions(cluster).serve(definition);
+        new TestCrds(cluster).serve(definition);
     }
 
     @AfterAll

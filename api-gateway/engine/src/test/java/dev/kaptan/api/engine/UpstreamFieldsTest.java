@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.FieldMutations.RecordedResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.ChangedFields.Row;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.Yaml;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -49,12 +49,12 @@ class UpstreamFieldsTest {
 
     @TestFactory
     Stream<DynamicTest> answersAsUpstream() throws IOException {
-        Map<String, List<Row>> rows =
+        Map<String, List<RecordedResponse>> rows =
                 lines("answers.tsv")
-                        .map(Row::read)
+                        .map(RecordedResponse::read)
                         .collect(
                                 Collectors.groupingBy(
-                                        Row::object, LinkedHashMap::new, Collectors.toList()));
+                                        RecordedResponse::object, LinkedHashMap::new, Collectors.toList()));
         Map<String, ObjectNode> objects = objects();
         assertThat(objects.keySet()).isEqualTo(rows.keySet());
         Set<String> leftOut =
@@ -86,14 +86,14 @@ class UpstreamFieldsTest {
     }
 
     /** What is left out must differ still. */
-    private void check(ObjectNode object, List<Row> rows, Set<String> leftOut) {
+    private void check(ObjectNode object, List<RecordedResponse> rows, Set<String> leftOut) {
         var wrong = new ArrayList<String>();
         var same = new HashSet<String>();
         var different = new HashSet<String>();
-        for (Row row : rows) {
+        for (RecordedResponse row : rows) {
             String field = row.object() + "\t" + row.path();
             for (String change : row.changes()) {
-                String answer = answer(ChangedFields.changed(object, row.path(), change));
+                String answer = answer(FieldMutations.changed(object, row.path(), change));
                 boolean equal = answer.equals(row.answer());
                 (equal ? same : different).add(field);
                 if (!equal && !leftOut.contains(field)) {
@@ -111,7 +111,7 @@ class UpstreamFieldsTest {
 
     private String answer(ObjectNode object) {
         try {
-            cluster.send(call("POST", ChangedFields.path(object), object.toString()));
+            cluster.send(call("POST", FieldMutations.path(object), object.toString()));
             return "accepted";
         } catch (ApiException e) {
             assertThat(e.code()).as(e.getMessage()).isEqualTo(422);

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.quota.ResourceAmounts;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.quota.Amounts;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -71,9 +71,9 @@ class UpstreamQuotaTest {
             cluster.send(request);
         }
         var used = Json.at(cluster.get(root + "resourcequotas/q"), "status", "used");
-        assertThat(Amounts.of(used))
+        assertThat(ResourceAmounts.of(used))
                 .hasToString(
-                        Amounts.of(row.path(row.has("error") ? "used" : "usedAfter")).toString());
+                        ResourceAmounts.of(row.path(row.has("error") ? "used" : "usedAfter")).toString());
     }
 
     private void quota(ObjectNode row, String quotas) {

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.model.json.Json;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,15 +1,15 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.FieldMutations.RecordedResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.status.ApiException;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.ChangedFields.Row;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.Yaml;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,7 +54,7 @@ class UpstreamValidationTest {
     private final TestServer cluster = new TestServer();
 
     /** An object and the changes of it that upstream was asked about. */
-    record Case(ObjectNode object, List<Row> rows) {
+    record ValidationCase(ObjectNode object, List<RecordedResponse> rows) {
         @Override
         public String toString() {
             return title(object);
@@ -73,7 +73,7 @@ class UpstreamValidationTest {
         cluster.close();
     }
 
-    static Stream<Case> cases() throws IOException {
+    static Stream<ValidationCase> cases() throws IOException {
         try (Stream<Path> files = Files.list(FILES)) {
             return files
                     .filter(file -> file.toString().endsWith(".yaml"))
@@ -84,24 +84,24 @@ class UpstreamValidationTest {
         }
     }
 
-    private static Stream<Case> cases(Path objects) {
+    private static Stream<ValidationCase> cases(Path objects) {
         String answers = objects.getFileName().toString().replace(".yaml", ".tsv");
         try {
-            List<Row> rows =
+            List<RecordedResponse> rows =
                     Files.readAllLines(objects.resolveSibling(answers)).stream()
                             .filter(line -> !line.startsWith("#"))
-                            .map(Row::read)
+                            .map(RecordedResponse::read)
                             .toList();
             return Arrays.stream(Files.readString(objects).split("(?m)^---$"))
                     .map(text -> Yaml.parseObject(text.getBytes(UTF_8)))
-                    .map(object -> new Case(object, rows(rows, title(object))));
+                    .map(object -> new ValidationCase(object, rows(rows, title(object))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static List<Row> rows(List<Row> all, String object) {
-        List<Row> rows = all.stream().filter(row -> row.object().equals(object)).toList();
+    private static List<RecordedResponse> rows(List<RecordedResponse> all, String object) {
+        List<RecordedResponse> rows = all.stream().filter(row -> row.object().equals(object)).toList();
         assertThat(rows).as(object).isNotEmpty();
         return rows;
     }
@@ -112,15 +112,15 @@ class UpstreamValidationTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void answersAsUpstream(Case asked) {
+    void answersAsUpstream(ValidationCase asked) {
         var expected = new ArrayList<String>();
         var answers = new ArrayList<String>();
-        for (Row row : asked.rows()) {
+        for (RecordedResponse row : asked.rows()) {
             for (String change : row.changes()) {
                 String title = row.path() + " " + change + " => ";
                 expected.add(title + row.answer());
                 answers.add(
-                        title + answer(ChangedFields.changed(asked.object(), row.path(), change)));
+                        title + answer(FieldMutations.changed(asked.object(), row.path(), change)));
             }
         }
         assertThat(answer(asked.object())).isEqualTo("accepted");
@@ -129,7 +129,7 @@ class UpstreamValidationTest {
 
     private String answer(ObjectNode object) {
         try {
-            cluster.send(call("POST", ChangedFields.path(object), object.toString()));
+            cluster.send(call("POST", FieldMutations.path(object), object.toString()));
             return "accepted";
         } catch (ApiException e) {
             return e.code() == 422 ? causes(e) : e.code() + " " + brief(e.getMessage());

@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -100,7 +100,7 @@ class UpstreamWatchTest {
                         .replace("k=in", "k%3Din")
                         .replace("metadata.name=", "metadata.name%3D");
         path += (path.contains("?") ? "&" : "?") + "watch=true";
-        try (var watch = new ReadWatch(cluster, path, "application/json")) {
+        try (var watch = new BackgroundWatch(cluster, path, "application/json")) {
             assertThat(row.path("code").asInt()).isEqualTo(200);
             changes.forEach(change -> change(name, change));
             for (JsonNode event : row.path("answer")) {

@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,8 +20,8 @@ class WatchTest {
         cluster.close();
     }
 
-    private ReadWatch watch(String query) {
-        return new ReadWatch(cluster, MAPS + "?watch=1" + query, "application/json");
+    private BackgroundWatch watch(String query) {
+        return new BackgroundWatch(cluster, MAPS + "?watch=1" + query, "application/json");
     }
 
     private String create(String name) {
@@ -116,7 +116,7 @@ class WatchTest {
         create("b");
         try (var again = new TestServer(Clock.systemUTC(), cluster.store);
                 var watch =
-                        new ReadWatch(
+                        new BackgroundWatch(
                                 again,
                                 MAPS + "?watch=1&resourceVersion=" + old,
                                 "application/json")) {
@@ -132,7 +132,7 @@ class WatchTest {
     void watchesAsTables() throws Exception {
         create("a");
         try (var watch =
-                new ReadWatch(
+                new BackgroundWatch(
                         cluster,
                         MAPS + "?watch=1",
                         "application/json;as=Table;v=v1;g=meta.k8s.io")) {

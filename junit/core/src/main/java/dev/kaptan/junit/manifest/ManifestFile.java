@@ -1,9 +1,9 @@
 package dev.kaptan.junit.manifest;
 
-import dev.kaptan.client.manifest.CustomDefinitions;
+import dev.kaptan.client.manifest.CrdReadiness;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestObject;
-import dev.kaptan.client.manifest.ManifestObjects;
+import dev.kaptan.client.manifest.ManifestParser;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -53,7 +53,7 @@ public final class ManifestFile {
     }
 
     static ManifestFile parse(String name, String text) {
-        return new ManifestFile(name, ManifestObjects.parse(name, text));
+        return new ManifestFile(name, ManifestParser.parse(name, text));
     }
 
     /**
@@ -79,7 +79,7 @@ public final class ManifestFile {
         } catch (KubernetesClientException refusal) {
             throw manifest.refused(refusal);
         }
-        CustomDefinitions.awaitServed(client, object);
+        CrdReadiness.awaitServed(client, object);
     }
 
     @Override

@@ -1,13 +1,13 @@
 package dev.kaptan.junit.node;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Index;
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.CacheIndex;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Controllers;
-import dev.kaptan.client.work.Outcome;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.client.workqueue.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -40,8 +40,8 @@ public final class SimulatedNodes implements AutoCloseable {
     public SimulatedNodes(
             List<String> names,
             KubernetesClient client,
-            Informers informers,
-            Controllers controllers,
+            SharedInformers informers,
+            ControllerFactory controllers,
             InstantSource clock) {
         this.names = List.copyOf(names);
         this.client = client;
@@ -50,15 +50,15 @@ public final class SimulatedNodes implements AutoCloseable {
         this.pods =
                 informers
                         .of(Pod.class)
-                        .index(Index.podsByNode())
-                        .handle(Handler.onAny(this::changed))
+                        .index(CacheIndex.podsByNode())
+                        .handle(InformerEventHandler.onAny(this::changed))
                         .store();
     }
 
     /** Makes the Node objects and runs Pods from now on. */
     public void start() {
         for (var name : names) {
-            client.resource(NodeObject.ready(name, clock.instant())).create();
+            client.resource(SimulatedNodeObjects.ready(name, clock.instant())).create();
         }
         controller.start();
     }
@@ -69,29 +69,29 @@ public final class SimulatedNodes implements AutoCloseable {
         }
     }
 
-    private Outcome reconcile(ObjectKey key) {
+    private ReconcileResult reconcile(ObjectKey key) {
         var pod = pods.get(key);
         if (pod == null || !runs(pod.getSpec().getNodeName())) {
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         switch (next(pod)) {
-            case PodStep.Rest rest -> {}
-            case PodStep.Report(Pod reported) -> client.resource(reported).updateStatus();
-            case PodStep.Remove remove ->
+            case SimulatedPodAction.NoAction rest -> {}
+            case SimulatedPodAction.UpdateStatus(Pod reported) -> client.resource(reported).updateStatus();
+            case SimulatedPodAction.DeletePod remove ->
                     client.pods()
                             .inNamespace(pod.getMetadata().getNamespace())
                             .withName(pod.getMetadata().getName())
                             .withGracePeriod(0)
                             .delete();
         }
-        return Outcome.done();
+        return ReconcileResult.done();
     }
 
-    private PodStep next(Pod pod) {
+    private SimulatedPodAction next(Pod pod) {
         try {
-            return PodLife.next(pod, this::address, clock.instant());
+            return PodSimulator.next(pod, this::address, clock.instant());
         } catch (IllegalArgumentException mistake) {
-            return PodLife.refuse(pod, String.valueOf(mistake.getMessage()));
+            return PodSimulator.refuse(pod, String.valueOf(mistake.getMessage()));
         }
     }
 
@@ -120,7 +120,7 @@ public final class SimulatedNodes implements AutoCloseable {
         requireKnown(node);
         lost.remove(node);
         report(node, true);
-        pods.by(Index.NODE, node).forEach(this::changed);
+        pods.by(CacheIndex.NODE, node).forEach(this::changed);
     }
 
     private void requireKnown(String node) {
@@ -133,7 +133,7 @@ public final class SimulatedNodes implements AutoCloseable {
     private void report(String name, boolean alive) {
         client.resources(Node.class)
                 .withName(name)
-                .editStatus(node -> NodeObject.with(node, alive, clock.instant()));
+                .editStatus(node -> SimulatedNodeObjects.with(node, alive, clock.instant()));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.kaptan.junit.server;
 
-import dev.kaptan.api.engine.store.KeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;

@@ -1,6 +1,6 @@
 package dev.kaptan.junit.time;
 
-import dev.kaptan.client.work.Delayer;
+import dev.kaptan.client.workqueue.DelayScheduler;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * The system's clock plus all that the test added. Timers run when this clock says so: {@link
  * #advance} fires at once those that fall due.
  */
-public final class ClusterClock extends Clock implements Delayer, AutoCloseable {
+public final class ClusterClock extends Clock implements DelayScheduler, AutoCloseable {
     /** Longer timers than this never fire; it also keeps dates within what formats can say. */
     private static final Duration LONGEST = Duration.ofDays(365_000);
 

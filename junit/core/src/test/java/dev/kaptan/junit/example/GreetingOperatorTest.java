@@ -1,9 +1,9 @@
 package dev.kaptan.junit.example;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.junit.KaptanTest;
 import dev.kaptan.junit.Manifests;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

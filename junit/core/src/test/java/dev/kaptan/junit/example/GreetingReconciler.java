@@ -14,7 +14,7 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.CRUDKubernete
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 
 /** The operator of {@link GreetingOperator} with Java Operator SDK, which watches the map, too. */
-@Workflow(dependents = @Dependent(type = GreetingReconciler.GreetingMap.class))
+@Workflow(dependents = @Dependent(type = GreetingReconciler.GreetingConfigMap.class))
 @ControllerConfiguration
 final class GreetingReconciler implements Reconciler<Greeting> {
 
@@ -23,9 +23,9 @@ final class GreetingReconciler implements Reconciler<Greeting> {
      * ConfigMaps and Secrets by itself, this release cannot compare objects with fabric8 8.
      */
     @KubernetesDependent(useSSA = BooleanWithUndefined.TRUE)
-    static final class GreetingMap extends CRUDKubernetesDependentResource<ConfigMap, Greeting> {
+    static final class GreetingConfigMap extends CRUDKubernetesDependentResource<ConfigMap, Greeting> {
 
-        GreetingMap() {
+        GreetingConfigMap() {
             super(ConfigMap.class);
         }
 

@@ -1,10 +1,10 @@
 package dev.kaptan.junit.manifest;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.junit.Kaptan;
 import dev.kaptan.junit.KaptanTest;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 
 import org.junit.jupiter.api.Test;
 

@@ -1,20 +1,20 @@
 package dev.kaptan.api.model;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.decode.FieldValidation;
 import dev.kaptan.api.model.decode.ObjectDecoder;
-import dev.kaptan.api.model.decode.ObjectDecoder.Format;
+import dev.kaptan.api.model.decode.ObjectDecoder.BodyFormat;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.kind.Kind;
-import dev.kaptan.api.model.kind.ObjectRules;
-import dev.kaptan.api.model.kind.StoredForm;
+import dev.kaptan.api.model.kind.ObjectValidation;
+import dev.kaptan.api.model.kind.StorageConversion;
 import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.patch.StrategicMergePatch;
-import dev.kaptan.api.model.protobuf.ProtobufForm;
-import dev.kaptan.api.model.table.Table;
+import dev.kaptan.api.model.protobuf.ProtobufEncoder;
+import dev.kaptan.api.model.table.TableConverter;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -48,29 +48,29 @@ class EveryKindTest {
             assertThat(Yaml.parse(Yaml.bytes(object))).as(place).isEqualTo(object);
             assertThat(throughProtobuf(kind, object))
                     .as(place)
-                    .isEqualTo(Truth.asProtobufKeepsIt(object));
+                    .isEqualTo(UpstreamFixtures.asProtobufKeepsIt(object));
 
-            ObjectRules.applyDefaults(kind, object);
+            ObjectValidation.applyDefaults(kind, object);
             ObjectNode again = object.deepCopy();
-            ObjectRules.applyDefaults(kind, again);
+            ObjectValidation.applyDefaults(kind, again);
             assertThat(again).as("defaults are set once: " + place).isEqualTo(object);
 
-            assertThat(ObjectRules.validateCreate(kind, object)).as(place).isNotNull();
+            assertThat(ObjectValidation.validateCreate(kind, object)).as(place).isNotNull();
             rewrites(kind, object, place);
             shows(kind, object, place);
         }
     }
 
     private static ObjectNode decoded(Kind kind, byte[] body) {
-        return ObjectDecoder.decode(kind, body, Format.JSON, FieldValidation.STRICT).object();
+        return ObjectDecoder.decode(kind, body, BodyFormat.JSON, FieldValidation.STRICT).object();
     }
 
     /** Protobuf has no empty lists and maps. */
     private static JsonNode throughProtobuf(Kind kind, ObjectNode object) {
-        var form = new ProtobufForm(kind.apiVersion(), kind.kind(), kind.definition());
+        var form = new ProtobufEncoder(kind.apiVersion(), kind.kind(), kind.definition());
         byte[] written = form.object(Json.bytes(object));
-        return Truth.asProtobufKeepsIt(
-                ObjectDecoder.decode(kind, written, Format.PROTOBUF, FieldValidation.STRICT)
+        return UpstreamFixtures.asProtobufKeepsIt(
+                ObjectDecoder.decode(kind, written, BodyFormat.PROTOBUF, FieldValidation.STRICT)
                         .object());
     }
 
@@ -88,16 +88,16 @@ class EveryKindTest {
         assertThat(StrategicMergePatch.apply(object, Json.object(), kind.schema()))
                 .as(place)
                 .isEqualTo(object);
-        StoredForm form = kind.strategy().storedForm();
+        StorageConversion form = kind.strategy().storedForm();
         if (form != null) {
             assertThat(form.fromStored(form.toStored(object))).as(place).isEqualTo(object);
         }
     }
 
     private static void shows(Kind kind, ObjectNode object, String place) {
-        assertThat(Table.cells(kind, object, Instant.EPOCH).size())
+        assertThat(TableConverter.cells(kind, object, Instant.EPOCH).size())
                 .as(place)
-                .isEqualTo(Table.columnDefinitions(kind).size());
+                .isEqualTo(TableConverter.columnDefinitions(kind).size());
         kind.selectableFields().forEach(field -> assertThat(field.valueOf(object)).isNotNull());
         assertThat(kind.strategy().warnings(object, null)).as(place).isNotNull();
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.cel.device;
 
+import dev.kaptan.cel.program.CelProgram;
 import dev.kaptan.cel.program.CompileException;
-import dev.kaptan.cel.program.Environment;
-import dev.kaptan.cel.program.Program;
-import dev.kaptan.cel.value.Budget;
+import dev.kaptan.cel.program.ExpressionEnvironment;
 import dev.kaptan.cel.value.CelException;
+import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.CostExceededException;
 import dev.kaptan.cel.value.TypeValue;
 
@@ -19,42 +19,41 @@ public final class DeviceSelector {
 
     private static final String VARIABLE = "device";
 
-    private final Program program;
+    private final CelProgram program;
 
-    private DeviceSelector(Program program) {
+    private DeviceSelector(CelProgram program) {
         this.program = program;
     }
 
     /** An expression has no meaning, or no answer for a device. The message is upstream's. */
-    public static final class SelectorFailure extends RuntimeException {
+    public static final class DeviceSelectorException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        SelectorFailure(String message) {
+        DeviceSelectorException(String message) {
             super(message, null, false, false);
         }
     }
 
     /** Made with the first selector: it takes longer than all others. */
-    private static final class Holder {
-        static final Environment ENVIRONMENT =
-                Environment.withBindings(Map.of(VARIABLE, SelectableDevice.TYPE));
+    private static final class EnvironmentHolder {
+        static final ExpressionEnvironment ENVIRONMENT =
+                ExpressionEnvironment.withBindings(Map.of(VARIABLE, SelectableDevice.TYPE));
     }
 
     /**
      * Compiles an expression.
-     *
-     * @throws SelectorFailure if it is none that answers yes or no
+     * @throws DeviceSelectorException if it is none that answers yes or no
      */
     public static DeviceSelector compile(String expression) {
         try {
-            var program = Holder.ENVIRONMENT.compile(expression);
+            var program = EnvironmentHolder.ENVIRONMENT.compile(expression);
             var type = program.resultType();
             if (!type.equals("bool") && !type.equals("dyn")) {
-                throw new SelectorFailure("must evaluate to bool or the unknown type, not " + type);
+                throw new DeviceSelectorException("must evaluate to bool or the unknown type, not " + type);
             }
             return new DeviceSelector(program);
         } catch (CompileException e) {
-            throw new SelectorFailure(String.valueOf(e.getMessage()));
+            throw new DeviceSelectorException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -65,22 +64,21 @@ public final class DeviceSelector {
 
     /**
      * Whether the device is one of those that are wanted.
-     *
      * @param spent is told what the evaluation has cost, in upstream's units of about 50 ns
-     * @throws SelectorFailure if the expression cannot tell
+     * @throws DeviceSelectorException if the expression cannot tell
      */
     public boolean selects(SelectableDevice device, LongConsumer spent) {
-        var budget = new Budget(MOST_COST);
+        var budget = new CostBudget(MOST_COST);
         try {
             var answer = program.evaluate(Map.of(VARIABLE, device), budget);
             if (answer instanceof Boolean selected) {
                 return selected;
             }
-            throw new SelectorFailure(
+            throw new DeviceSelectorException(
                     "CEL result of type %s could not be converted to bool"
                             .formatted(TypeValue.nameOf(answer)));
         } catch (CelException | CostExceededException e) {
-            throw new SelectorFailure(explained(String.valueOf(e.getMessage())));
+            throw new DeviceSelectorException(explained(String.valueOf(e.getMessage())));
         } finally {
             spent.accept(budget.cost());
         }

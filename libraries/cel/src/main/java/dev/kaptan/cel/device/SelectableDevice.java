@@ -45,8 +45,8 @@ public final class SelectableDevice implements ObjectValue {
 
     private final String driver;
     private final boolean shareable;
-    private final Domains attributes = new Domains();
-    private final Domains capacity = new Domains();
+    private final DomainMap attributes = new DomainMap();
+    private final DomainMap capacity = new DomainMap();
 
     /**
      * @param shareable its {@code allowMultipleAllocations}
@@ -90,7 +90,7 @@ public final class SelectableDevice implements ObjectValue {
         return this;
     }
 
-    private void put(Domains domains, String name, Object value) {
+    private void put(DomainMap domains, String name, Object value) {
         int slash = name.indexOf('/');
         domains.put(
                 slash < 0 ? driver : name.substring(0, slash), name.substring(slash + 1), value);
@@ -120,7 +120,7 @@ public final class SelectableDevice implements ObjectValue {
     /**
      * Entries by domain. One that is not there has no entries, so that expressions need not ask.
      */
-    private static final class Domains implements MapValue {
+    private static final class DomainMap implements MapValue {
         private static final LiteralMap EMPTY = new LiteralMap();
 
         private final Map<Object, LiteralMap> entries = new HashMap<>();

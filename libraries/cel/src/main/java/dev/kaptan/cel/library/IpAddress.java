@@ -111,7 +111,7 @@ final class IpAddress implements NamedValue {
     }
 
     private static IllegalArgumentException wrong(String text, String detail) {
-        return new IllegalArgumentException("ParseAddr(" + Strings.quote(text) + "): " + detail);
+        return new IllegalArgumentException("ParseAddr(" + StringFunctions.quote(text) + "): " + detail);
     }
 
     int bits() {

@@ -1,15 +1,15 @@
 package dev.kaptan.cel.library;
 
-import dev.kaptan.cel.value.Budget;
-import dev.kaptan.cel.value.Bytes;
+import dev.kaptan.cel.value.BytesValue;
 import dev.kaptan.cel.value.CelException;
-import dev.kaptan.cel.value.GrowingList;
+import dev.kaptan.cel.value.CelValues;
+import dev.kaptan.cel.value.ConcatenatedList;
+import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.MapValue;
 import dev.kaptan.cel.value.MergingList;
 import dev.kaptan.cel.value.OptionalValue;
-import dev.kaptan.cel.value.Text;
 import dev.kaptan.cel.value.UInt;
-import dev.kaptan.cel.value.Values;
+import dev.kaptan.cel.value.ValueFormatter;
 
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -19,10 +19,10 @@ final class Operators {
 
     private Operators() {}
 
-    static void addTo(Library library) {
-        Arithmetic.addTo(library);
-        library.add("_==_", (in, budget) -> Values.equal(in[0], in[1], budget));
-        library.add("_!=_", (in, budget) -> !Values.equal(in[0], in[1], budget));
+    static void addTo(FunctionLibrary library) {
+        ArithmeticOperators.addTo(library);
+        library.add("_==_", (in, budget) -> CelValues.equal(in[0], in[1], budget));
+        library.add("_!=_", (in, budget) -> !CelValues.equal(in[0], in[1], budget));
         library.add("_<_", comparison(order -> order < 0));
         library.add("_<=_", comparison(order -> order <= 0));
         library.add("_>_", comparison(order -> order > 0));
@@ -33,22 +33,22 @@ final class Operators {
         library.add("size", (in, budget) -> size(in[0]));
     }
 
-    private static Function comparison(IntPredicate holds) {
+    private static LibraryFunction comparison(IntPredicate holds) {
         return (in, budget) ->
-                !(Values.unordered(in[0], in[1]) && numbers(in))
-                        && holds.test(Values.compare(in[0], in[1], budget));
+                !(CelValues.unordered(in[0], in[1]) && numbers(in))
+                        && holds.test(CelValues.compare(in[0], in[1], budget));
     }
 
     private static boolean numbers(Object[] in) {
-        return Values.isNumber(in[0]) && Values.isNumber(in[1]);
+        return CelValues.isNumber(in[0]) && CelValues.isNumber(in[1]);
     }
 
-    private static Object contains(Object[] in, Budget budget) {
+    private static Object contains(Object[] in, CostBudget budget) {
         if (in[1] instanceof MapValue map) {
             return map.contains(in[0]);
         }
         for (Object element : (List<?>) in[1]) {
-            if (Values.equal(in[0], element, budget)) {
+            if (CelValues.equal(in[0], element, budget)) {
                 return true;
             }
         }
@@ -60,7 +60,7 @@ final class Operators {
             case OptionalValue optional ->
                     optional.content() == null
                             ? optional
-                            : Optionals.element(optional.content(), key);
+                            : OptionalFunctions.element(optional.content(), key);
             case MapValue map -> {
                 Object value = map.get(key);
                 if (value == null) {
@@ -87,24 +87,24 @@ final class Operators {
             case Double number when number == Math.rint(number) && !number.isInfinite() ->
                     number.longValue();
             default ->
-                    throw new CelException("unsupported index value " + Text.of(key) + " in list");
+                    throw new CelException("unsupported index value " + ValueFormatter.of(key) + " in list");
         };
     }
 
     private static Object size(Object value) {
         if (value instanceof String
-                || value instanceof Bytes
+                || value instanceof BytesValue
                 || value instanceof List<?>
                 || value instanceof MapValue) {
-            return Values.size(value);
+            return CelValues.size(value);
         }
         throw CelException.noSuchOverload();
     }
 
     /** Two lists as one; sets and maps merge. */
-    static List<Object> join(List<?> one, List<?> other, Budget budget) {
+    static List<Object> join(List<?> one, List<?> other, CostBudget budget) {
         return one instanceof MergingList merging
                 ? merging.merge(other, budget)
-                : GrowingList.join(one, other, budget);
+                : ConcatenatedList.join(one, other, budget);
     }
 }

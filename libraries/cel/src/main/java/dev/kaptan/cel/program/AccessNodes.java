@@ -1,6 +1,6 @@
 package dev.kaptan.cel.program;
 
-import dev.kaptan.cel.library.Optionals;
+import dev.kaptan.cel.library.OptionalFunctions;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.MapValue;
 import dev.kaptan.cel.value.ObjectValue;
@@ -13,7 +13,7 @@ final class AccessNodes {
 
     private AccessNodes() {}
 
-    record Variable(String name, int slot) implements Node {
+    record Variable(String name, int slot) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {
             frame.budget().charge(1);
@@ -28,13 +28,13 @@ final class AccessNodes {
         }
     }
 
-    record Field(Node operand, String name) implements Node {
+    record FieldSelection(EvalNode operand, String name) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {
             Object container = operand.evaluate(frame);
             frame.budget().charge(1);
             if (container instanceof OptionalValue) {
-                return Optionals.field(container, name);
+                return OptionalFunctions.field(container, name);
             }
             Object value = field(container, name);
             if (value == null) {
@@ -45,7 +45,7 @@ final class AccessNodes {
     }
 
     /** {@code has(operand.name)}. */
-    record Presence(Node operand, String name) implements Node {
+    record PresenceTest(EvalNode operand, String name) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {
             Object container = operand.evaluate(frame);

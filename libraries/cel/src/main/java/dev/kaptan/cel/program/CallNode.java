@@ -1,13 +1,13 @@
 package dev.kaptan.cel.program;
 
-import dev.kaptan.cel.library.Function;
-import dev.kaptan.cel.value.Budget;
+import dev.kaptan.cel.library.LibraryFunction;
 import dev.kaptan.cel.value.CelException;
+import dev.kaptan.cel.value.CostBudget;
 
 import java.util.List;
 
 /** A call of a function. The cost is charged before the work is done. */
-record CallNode(Function function, CallCost cost, List<Node> arguments) implements Node {
+record CallNode(LibraryFunction function, RuntimeCallCost cost, List<EvalNode> arguments) implements EvalNode {
 
     CallNode {
         arguments = List.copyOf(arguments);
@@ -28,7 +28,7 @@ record CallNode(Function function, CallCost cost, List<Node> arguments) implemen
      *
      * @throws CelException if they have
      */
-    static Object call(Function function, Object[] values, Budget budget) {
+    static Object call(LibraryFunction function, Object[] values, CostBudget budget) {
         try {
             return function.call(values, budget);
         } catch (ClassCastException otherTypes) {

@@ -21,7 +21,7 @@ final class LogicNodes {
      *
      * @param deciding false for {@code &&}, true for {@code ||}
      */
-    record Junction(Node left, Node right, boolean deciding) implements Node {
+    record AndOr(EvalNode left, EvalNode right, boolean deciding) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {
             boolean first;
@@ -37,7 +37,7 @@ final class LogicNodes {
         }
     }
 
-    record Conditional(Node condition, Node then, Node otherwise) implements Node {
+    record Conditional(EvalNode condition, EvalNode then, EvalNode otherwise) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {
             return truth(condition.evaluate(frame))
@@ -51,7 +51,7 @@ final class LogicNodes {
      *
      * @param unwrap whether the content is wanted, not the optional value
      */
-    record Fallback(Node optional, Node otherwise, boolean unwrap) implements Node {
+    record OptionalOr(EvalNode optional, EvalNode otherwise, boolean unwrap) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {
             frame.budget().charge(1);
@@ -66,7 +66,7 @@ final class LogicNodes {
     }
 
     /** Whether a loop goes on: a failed condition does not end it. */
-    record NotStrictlyFalse(Node operand) implements Node {
+    record NotStrictlyFalse(EvalNode operand) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {
             frame.budget().charge(1);

@@ -1,9 +1,9 @@
 package dev.kaptan.cel.schema;
 
-import dev.kaptan.cel.value.Budget;
+import dev.kaptan.cel.value.CelValues;
+import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.MergingList;
 import dev.kaptan.cel.value.ObjectValue;
-import dev.kaptan.cel.value.Values;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ final class JsonMapList extends JsonList implements MergingList {
     }
 
     @Override
-    public boolean sameAs(List<?> other, Budget budget) {
+    public boolean sameAs(List<?> other, CostBudget budget) {
         if (size() != other.size()) {
             return false;
         }
@@ -37,12 +37,12 @@ final class JsonMapList extends JsonList implements MergingList {
         return stream()
                 .allMatch(element -> {
                     Object match = there.get(key(element));
-                    return match != null && Values.equal(element, match, budget);
+                    return match != null && CelValues.equal(element, match, budget);
                 });
     }
 
     @Override
-    public List<Object> merge(List<?> other, Budget budget) {
+    public List<Object> merge(List<?> other, CostBudget budget) {
         budget.work(size() + (long) other.size());
         var merged = new ArrayList<Object>(this);
         Map<List<@Nullable Object>, Integer> places = new HashMap<>();
@@ -63,7 +63,7 @@ final class JsonMapList extends JsonList implements MergingList {
     private List<@Nullable Object> key(Object element) {
         var key = new ArrayList<@Nullable Object>();
         for (String name : keys) {
-            String field = FieldNames.escape(name);
+            String field = FieldNameEscaping.escape(name);
             key.add(element instanceof ObjectValue o && field != null ? o.field(field) : null);
         }
         return key;

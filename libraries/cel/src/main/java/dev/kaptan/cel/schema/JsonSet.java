@@ -1,8 +1,8 @@
 package dev.kaptan.cel.schema;
 
-import dev.kaptan.cel.value.Budget;
+import dev.kaptan.cel.value.CelValues;
+import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.MergingList;
-import dev.kaptan.cel.value.Values;
 
 import tools.jackson.databind.JsonNode;
 
@@ -19,13 +19,13 @@ final class JsonSet extends JsonList implements MergingList {
     }
 
     @Override
-    public boolean sameAs(List<?> other, Budget budget) {
+    public boolean sameAs(List<?> other, CostBudget budget) {
         return size() == other.size()
                 && stream().allMatch(element -> contains(other, element, budget));
     }
 
     @Override
-    public List<Object> merge(List<?> other, Budget budget) {
+    public List<Object> merge(List<?> other, CostBudget budget) {
         var merged = new ArrayList<Object>(this);
         for (Object element : other) {
             if (!contains(merged, element, budget)) {
@@ -35,7 +35,7 @@ final class JsonSet extends JsonList implements MergingList {
         return merged;
     }
 
-    private static boolean contains(List<?> list, Object element, Budget budget) {
-        return list.stream().anyMatch(each -> Values.equal(each, element, budget));
+    private static boolean contains(List<?> list, Object element, CostBudget budget) {
+        return list.stream().anyMatch(each -> CelValues.equal(each, element, budget));
     }
 }

@@ -3,9 +3,9 @@ package dev.kaptan.cel.schema;
 import dev.kaptan.cel.library.GoDurations;
 import dev.kaptan.cel.library.GoTimes;
 import dev.kaptan.cel.type.DeclaredType;
-import dev.kaptan.cel.value.Bytes;
+import dev.kaptan.cel.value.BytesValue;
 import dev.kaptan.cel.value.CelException;
-import dev.kaptan.cel.value.Null;
+import dev.kaptan.cel.value.CelNull;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ public final class JsonValues {
     /** The value of JSON without a schema: objects are maps, numbers are int or double. */
     public static Object of(JsonNode json) {
         return switch (json.getNodeType()) {
-            case NULL, MISSING -> Null.NULL;
+            case NULL, MISSING -> CelNull.NULL;
             case BOOLEAN -> json.booleanValue();
             case NUMBER -> number(json);
             case ARRAY -> new JsonList(json, null);
@@ -45,7 +45,7 @@ public final class JsonValues {
     private static Object typed(JsonNode json, SchemaType type) {
         if (json.isNull()) {
             if (type.nullable()) {
-                return Null.NULL;
+                return CelNull.NULL;
             }
             throw new CelException("invalid data, got null for schema with nullable=false");
         }
@@ -74,7 +74,7 @@ public final class JsonValues {
                 case "int" -> json.isNumber() ? json.longValue() : wrong(json, type);
                 case "double" -> json.isNumber() ? json.doubleValue() : wrong(json, type);
                 case "bool" -> json.isBoolean() ? json.booleanValue() : wrong(json, type);
-                case "bytes" -> new Bytes(Base64.getDecoder().decode(json.asString()));
+                case "bytes" -> new BytesValue(Base64.getDecoder().decode(json.asString()));
                 case "google.protobuf.Duration" -> GoDurations.parse(json.asString());
                 case "google.protobuf.Timestamp" -> timestamp(json.asString());
                 default -> json.isString() ? json.stringValue() : wrong(json, type);

@@ -71,7 +71,7 @@ public final class SchemaType {
      * @return null if expressions cannot see such values
      */
     public static @Nullable SchemaType of(ObjectNode schema, String name, boolean resource) {
-        return SchemaReader.read(schema, name, resource);
+        return SchemaTypeReader.read(schema, name, resource);
     }
 
     /** The type to declare a variable with. */

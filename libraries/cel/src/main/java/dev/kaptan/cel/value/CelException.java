@@ -15,7 +15,7 @@ public final class CelException extends RuntimeException {
     }
 
     public static CelException noSuchKey(Object key) {
-        return new CelException("no such key: " + Text.of(key));
+        return new CelException("no such key: " + ValueFormatter.of(key));
     }
 
     public static CelException conversion(String from, String to) {

@@ -8,7 +8,7 @@ import java.util.List;
  */
 public interface MergingList extends List<Object> {
 
-    boolean sameAs(List<?> other, Budget budget);
+    boolean sameAs(List<?> other, CostBudget budget);
 
-    List<Object> merge(List<?> other, Budget budget);
+    List<Object> merge(List<?> other, CostBudget budget);
 }

@@ -21,8 +21,8 @@ public record TypeValue(String name) {
             case Double number -> "double";
             case String text -> "string";
             case Boolean truth -> "bool";
-            case Bytes bytes -> "bytes";
-            case Null none -> "null_type";
+            case BytesValue bytes -> "bytes";
+            case CelNull none -> "null_type";
             case TypeValue type -> "type";
             case List<?> list -> "list";
             case MapValue map -> "map";

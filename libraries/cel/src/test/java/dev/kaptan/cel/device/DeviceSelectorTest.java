@@ -1,10 +1,10 @@
 package dev.kaptan.cel.device;
 
+import dev.kaptan.api.model.quantity.Quantity;
+import dev.kaptan.cel.device.DeviceSelector.DeviceSelectorException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.quantity.Quantity;
-import dev.kaptan.cel.device.DeviceSelector.SelectorFailure;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +51,7 @@ class DeviceSelectorTest {
     @Test
     void saysWhatIsWrongInUpstreamsWords() {
         assertThatThrownBy(() -> DeviceSelector.compile("1"))
-                .isInstanceOf(SelectorFailure.class)
+                .isInstanceOf(DeviceSelectorException.class)
                 .hasMessage("must evaluate to bool or the unknown type, not int");
         assertThatThrownBy(() -> DeviceSelector.compile("?!")).hasMessageContaining("Syntax error");
         var missing = DeviceSelector.compile("device.attributes['no.example.com'].x > 0");

@@ -1,9 +1,9 @@
 package dev.kaptan.cel.program;
 
+import dev.kaptan.cel.value.CostBudget;
+import dev.kaptan.cel.value.CostExceededException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.cel.value.Budget;
-import dev.kaptan.cel.value.CostExceededException;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,9 +34,9 @@ class BudgetTest {
                 MANY + ".exists(a, " + MANY + " != " + MANY + ")"
             })
     void stopsBeforeAThreadIsBusyForLong(String expression) throws CompileException {
-        Program program = new Environment(Map.of()).compile(expression);
+        CelProgram program = new ExpressionEnvironment(Map.of()).compile(expression);
 
-        assertThatThrownBy(() -> program.evaluate(Map.of(), new Budget(LIMIT_OF_CALL)))
+        assertThatThrownBy(() -> program.evaluate(Map.of(), new CostBudget(LIMIT_OF_CALL)))
                 .isInstanceOf(CostExceededException.class);
     }
 }

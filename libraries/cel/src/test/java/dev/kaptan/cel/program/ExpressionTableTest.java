@@ -1,9 +1,9 @@
 package dev.kaptan.cel.program;
 
+import dev.kaptan.cel.value.CelException;
+import dev.kaptan.cel.value.CostBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cel.value.Budget;
-import dev.kaptan.cel.value.CelException;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** What Kubernetes 1.36 answers to some 460 expressions; the table's first line says how. */
 class ExpressionTableTest {
 
-    private static final Environment NOTHING = new Environment(Map.of());
+    private static final ExpressionEnvironment NOTHING = new ExpressionEnvironment(Map.of());
 
     /**
      * Refused too, in other words: cel-java names the condition's type, and other tokens that could
@@ -64,7 +64,7 @@ class ExpressionTableTest {
     }
 
     static String answer(String expression) {
-        Program program;
+        CelProgram program;
         try {
             program = NOTHING.compile(expression);
         } catch (CompileException e) {
@@ -73,8 +73,8 @@ class ExpressionTableTest {
                     .replace("program instantiation failed: ", "program error: ");
         }
         try {
-            Object value = program.evaluate(Map.of(), new Budget(1_000_000));
-            return program.resultType() + " => " + Shown.of(value);
+            Object value = program.evaluate(Map.of(), new CostBudget(1_000_000));
+            return program.resultType() + " => " + ReferenceValueFormat.of(value);
         } catch (CelException e) {
             return program.resultType() + " => error: " + e.getMessage();
         }

@@ -1,13 +1,13 @@
 package dev.kaptan.cel.program;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.cel.schema.CelJsonConverter;
+import dev.kaptan.cel.value.CelException;
+import dev.kaptan.cel.value.ConstructedObject;
+import dev.kaptan.cel.value.CostBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.cel.schema.JsonForm;
-import dev.kaptan.cel.value.Budget;
-import dev.kaptan.cel.value.CelException;
-import dev.kaptan.cel.value.MadeObject;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,10 +18,10 @@ import java.util.Map;
 
 class PatchExpressionTest {
 
-    private static final Environment PATCHES = Environment.ofPatches(Map.of());
+    private static final ExpressionEnvironment PATCHES = ExpressionEnvironment.ofPatches(Map.of());
 
     private static Object value(String expression) throws CompileException {
-        return PATCHES.compile(expression).evaluate(Map.of(), new Budget(100_000));
+        return PATCHES.compile(expression).evaluate(Map.of(), new CostBudget(100_000));
     }
 
     @ParameterizedTest
@@ -51,7 +51,7 @@ class PatchExpressionTest {
     void expressionsMakeWhatPatchesNeed(String expression, String type, String json)
             throws CompileException {
         assertThat(PATCHES.compile(expression).resultType()).isEqualTo(type);
-        assertThat(JsonForm.of(value(expression))).isEqualTo(Json.parse(json));
+        assertThat(CelJsonConverter.of(value(expression))).isEqualTo(Json.parse(json));
     }
 
     @ParameterizedTest
@@ -63,20 +63,20 @@ class PatchExpressionTest {
     @ParameterizedTest
     @ValueSource(strings = {"Object{}", "JSONPatch{}", "jsonpatch.escapeKey('a')"})
     void otherExpressionsKnowNothingOfPatches(String expression) {
-        assertThatThrownBy(() -> new Environment(Map.of()).compile(expression))
+        assertThatThrownBy(() -> new ExpressionEnvironment(Map.of()).compile(expression))
                 .isInstanceOf(CompileException.class);
     }
 
     @Test
     void objectsInTheWrongPlaceAreNamed() throws CompileException {
-        var made = (MadeObject) value("Object{spec: Object.specx{a: [Object.specx.a{}]}}");
+        var made = (ConstructedObject) value("Object{spec: Object.specx{a: [Object.specx.a{}]}}");
 
         assertThat(made.misplacedTypes())
                 .first()
                 .isEqualTo(
                         "unexpected type name \"Object.specx\", expected \"Object.spec\", which"
                                 + " matches field name path from root Object type");
-        assertThat(((MadeObject) value("Object{a: Object.a{b: [Object.a.b{}]}}")).misplacedTypes())
+        assertThat(((ConstructedObject) value("Object{a: Object.a{b: [Object.a.b{}]}}")).misplacedTypes())
                 .isEmpty();
     }
 
@@ -84,6 +84,6 @@ class PatchExpressionTest {
     @ValueSource(strings = {"{1: 'a'}", "type(1)", "1.0 / 0.0"})
     void whatJsonCannotSayIsAnError(String expression) throws CompileException {
         Object value = value(expression);
-        assertThatThrownBy(() -> JsonForm.of(value)).isInstanceOf(CelException.class);
+        assertThatThrownBy(() -> CelJsonConverter.of(value)).isInstanceOf(CelException.class);
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.client.boot;
 
-import dev.kaptan.service.http.AnyHost;
-import dev.kaptan.service.http.KeepAlive;
-import dev.kaptan.service.http.RequestThreads;
-import dev.kaptan.service.meter.ProcessMeters;
+import dev.kaptan.service.http.RequestThreadPools;
+import dev.kaptan.service.http.SniHostCheck;
+import dev.kaptan.service.http.TcpKeepAlive;
+import dev.kaptan.service.metrics.ProcessMetrics;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.jackson.JacksonEndpointAutoConfiguration;
@@ -65,16 +65,16 @@ import org.springframework.context.annotation.Configuration;
 public class ActuatorConfiguration {
 
     @Bean
-    ProcessMeters processMeters() {
-        return new ProcessMeters();
+    ProcessMetrics processMeters() {
+        return new ProcessMetrics();
     }
 
     /** Comes after Boot's own choice of threads, which have a bound. */
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> patientServer() {
         return factory -> {
-            factory.setThreadPool(RequestThreads.unbounded("http"));
-            factory.addServerCustomizers(KeepAlive::of, AnyHost::of);
+            factory.setThreadPool(RequestThreadPools.unbounded("http"));
+            factory.addServerCustomizers(TcpKeepAlive::of, SniHostCheck::of);
         };
     }
 }

@@ -1,13 +1,13 @@
 package dev.kaptan.client.boot;
 
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.connect.ApiConnection;
-import dev.kaptan.client.connect.RequestMeters;
+import dev.kaptan.client.connect.RestClientMetrics;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.trace.TracingConfiguration;
-import dev.kaptan.client.work.Controllers;
-import dev.kaptan.service.SteadyClock;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.service.MonotonicClock;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,8 +21,7 @@ import org.springframework.context.annotation.Import;
 import java.time.InstantSource;
 
 /**
- * Client, informers, events and controllers of a service, which imports this and declares its
- * {@link Component}. Nothing connects before the service starts the informers.
+ * Client, informers, events and controllers of a service, which imports this and declares its {@link ComponentIdentity}. Nothing connects before the service starts the informers.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ClientProperties.class)
@@ -31,24 +30,24 @@ public class ClientConfiguration {
 
     @Bean(destroyMethod = "close")
     KubernetesClient kubernetesClient(
-            ClientProperties properties, Component component, MeterRegistry registry) {
+            ClientProperties properties, ComponentIdentity component, MeterRegistry registry) {
         return ApiConnection.open(
-                properties.credentials(), component.name(), new RequestMeters(registry));
+                properties.credentials(), component.name(), new RestClientMetrics(registry));
     }
 
     @Bean(destroyMethod = "close")
-    Informers informers(KubernetesClient client, EventRecorder events) {
-        return new Informers(client, events.skips());
+    SharedInformers informers(KubernetesClient client, EventRecorder events) {
+        return new SharedInformers(client, events.skips());
     }
 
     @Bean(destroyMethod = "close")
-    Controllers controllers(MeterRegistry registry, Component component) {
-        return new Controllers(registry, new SteadyClock(), component.name());
+    ControllerFactory controllers(MeterRegistry registry, ComponentIdentity component) {
+        return new ControllerFactory(registry, new MonotonicClock(), component.name());
     }
 
     @Bean(destroyMethod = "close")
     EventRecorder eventRecorder(
-            KubernetesClient client, Component component, MeterRegistry registry) {
+            KubernetesClient client, ComponentIdentity component, MeterRegistry registry) {
         return new EventRecorder(
                 EventSink.over(client),
                 component.eventSource(),
@@ -58,7 +57,7 @@ public class ClientConfiguration {
     }
 
     @Bean
-    HealthIndicator informersHealthIndicator(Informers informers) {
-        return new InformersHealth(informers);
+    HealthIndicator informersHealthIndicator(SharedInformers informers) {
+        return new InformerSyncHealthIndicator(informers);
     }
 }

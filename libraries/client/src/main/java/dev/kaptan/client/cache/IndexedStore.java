@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /** Read by all threads, written by the one thread of its informer. */
 final class IndexedStore<T extends HasMetadata> implements Store<T> {
     private final Map<ObjectKey, T> objects = new ConcurrentHashMap<>();
-    private final Map<String, Filed<T>> indexes = new ConcurrentHashMap<>();
+    private final Map<String, IndexData<T>> indexes = new ConcurrentHashMap<>();
 
     private final Consumer<RuntimeException> failures;
 
@@ -24,11 +24,11 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
      */
     IndexedStore(Consumer<RuntimeException> failures) {
         this.failures = failures;
-        addIndex(Index.byNamespace());
+        addIndex(CacheIndex.byNamespace());
     }
 
-    void addIndex(Index<T> index) {
-        indexes.computeIfAbsent(index.name(), name -> Filed.of(index, failures, objects));
+    void addIndex(CacheIndex<T> index) {
+        indexes.computeIfAbsent(index.name(), name -> IndexData.of(index, failures, objects));
     }
 
     @Nullable T put(ObjectKey key, T object) {
@@ -77,17 +77,17 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
     }
 
     /** An index together with what it has filed. */
-    private record Filed<T>(
-            Index<T> index,
+    private record IndexData<T>(
+            CacheIndex<T> index,
             Consumer<RuntimeException> failures,
             Map<String, Map<ObjectKey, T>> byValue) {
 
-        static <T> Filed<T> of(
-                Index<T> index, Consumer<RuntimeException> failures, Map<ObjectKey, T> objects) {
+        static <T> IndexData<T> of(
+                CacheIndex<T> index, Consumer<RuntimeException> failures, Map<ObjectKey, T> objects) {
             // What an index fails on here is reported with the object's next change.
-            var filed = new Filed<T>(index, failure -> {}, new ConcurrentHashMap<>());
+            var filed = new IndexData<T>(index, failure -> {}, new ConcurrentHashMap<>());
             objects.forEach((key, object) -> filed.replace(key, null, object));
-            return new Filed<>(index, failures, filed.byValue);
+            return new IndexData<>(index, failures, filed.byValue);
         }
 
         void replace(ObjectKey key, @Nullable T before, @Nullable T after) {

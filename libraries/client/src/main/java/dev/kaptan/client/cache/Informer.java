@@ -14,21 +14,21 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** The local cache of one resource and its event handlers. */
 public final class Informer<T extends HasMetadata> {
-    private final Resource<T> resource;
-    private final Skips skips;
+    private final WatchedResource<T> resource;
+    private final SkippedObjectTracker skips;
     private final IndexedStore<T> store;
-    private final List<Delivery<T>> deliveries = new ArrayList<>();
+    private final List<HandlerDispatcher<T>> deliveries = new ArrayList<>();
     private final ReentrantLock order = new ReentrantLock();
     private final CountDownLatch synced = new CountDownLatch(1);
 
-    Informer(Resource<T> resource, SkipReport report) {
+    Informer(WatchedResource<T> resource, SkippedObjectListener report) {
         this.resource = resource;
-        this.skips = new Skips(report);
+        this.skips = new SkippedObjectTracker(report);
         this.store = new IndexedStore<>(skips::failed);
     }
 
     /** What is mirrored. */
-    public Resource<T> resource() {
+    public WatchedResource<T> resource() {
         return resource;
     }
 
@@ -38,7 +38,7 @@ public final class Informer<T extends HasMetadata> {
     }
 
     /** Makes the store findable by an index; one of the same name is kept. */
-    public Informer<T> index(Index<T> index) {
+    public Informer<T> index(CacheIndex<T> index) {
         order.lock();
         try {
             store.addIndex(index);
@@ -49,10 +49,10 @@ public final class Informer<T extends HasMetadata> {
     }
 
     /** Adds a handler; it is told of everything that the mirror holds already, as added. */
-    public Informer<T> handle(Handler<? super T> handler) {
+    public Informer<T> handle(InformerEventHandler<? super T> handler) {
         order.lock();
         try {
-            var delivery = new Delivery<T>(handler, skips);
+            var delivery = new HandlerDispatcher<T>(handler, skips);
             for (T object : store.list()) {
                 delivery.changed(null, object);
                 skips.settle(object);
@@ -75,7 +75,7 @@ public final class Informer<T extends HasMetadata> {
     }
 
     /** Makes the mirror equal to a fresh list. */
-    void replace(ListWatch.Listed<T> listed) {
+    void replace(ListWatch.ListResult<T> listed) {
         order.lock();
         try {
             var gone = new HashSet<>(store.keys());
@@ -98,9 +98,9 @@ public final class Informer<T extends HasMetadata> {
         order.lock();
         try {
             switch (event) {
-                case WatchEvent.Stored<T>(T object) -> put(object);
+                case WatchEvent.AddedOrModified<T>(T object) -> put(object);
                 case WatchEvent.Deleted<T>(T object) -> drop(object);
-                case WatchEvent.Unreadable<T>(Undecodable object, boolean deleted) -> {
+                case WatchEvent.DecodeFailed<T>(UndecodableObject object, boolean deleted) -> {
                     if (deleted) {
                         drop(ObjectKey.of(object.identity()));
                     } else {
@@ -133,7 +133,7 @@ public final class Informer<T extends HasMetadata> {
     }
 
     /** The mirror keeps the last state that could be decoded. */
-    private void skip(Undecodable object) {
+    private void skip(UndecodableObject object) {
         skips.failed(object.cause());
         skips.settle(object.identity());
     }

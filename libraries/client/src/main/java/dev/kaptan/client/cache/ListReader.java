@@ -21,46 +21,46 @@ final class ListReader {
     private ListReader() {}
 
     /** What a list says, with the position that a watch goes on from. */
-    record Page<T>(
+    record ListChunk<T>(
             String resourceVersion,
             @Nullable String next,
             List<T> items,
-            List<Undecodable> undecodable) {}
+            List<UndecodableObject> undecodable) {}
 
     /**
      * @throws DatabindException when the type cannot hold an item: {@link #readEach} can tell which
      */
-    static <T extends HasMetadata> Page<T> read(InputStream body, Class<T> type)
+    static <T extends HasMetadata> ListChunk<T> read(InputStream body, Class<T> type)
             throws IOException {
         return read(
                 body,
                 (parser, items, undecodable) -> {
-                    items.add(Json.MAPPER.readValue(parser, type));
+                    items.add(InformerJson.MAPPER.readValue(parser, type));
                 });
     }
 
     /** As {@link #read}, but slower, and leaves out the items that the type cannot hold. */
-    static <T extends HasMetadata> Page<T> readEach(InputStream body, Class<T> type)
+    static <T extends HasMetadata> ListChunk<T> readEach(InputStream body, Class<T> type)
             throws IOException {
         return read(
                 body,
                 (parser, items, undecodable) -> {
-                    JsonNode item = Json.MAPPER.readTree(parser);
+                    JsonNode item = InformerJson.MAPPER.readTree(parser);
                     try {
-                        items.add(Json.MAPPER.treeToValue(item, type));
+                        items.add(InformerJson.MAPPER.treeToValue(item, type));
                     } catch (DatabindException unfit) {
-                        undecodable.add(Undecodable.of(item, type, unfit));
+                        undecodable.add(UndecodableObject.of(item, type, unfit));
                     }
                 });
     }
 
     /** Reads the item that the parser stands at. */
     private interface ItemReader<T> {
-        void read(JsonParser parser, List<T> items, List<Undecodable> undecodable);
+        void read(JsonParser parser, List<T> items, List<UndecodableObject> undecodable);
     }
 
-    private static <T> Page<T> read(InputStream body, ItemReader<T> reader) throws IOException {
-        try (var parser = Json.MAPPER.createParser(body)) {
+    private static <T> ListChunk<T> read(InputStream body, ItemReader<T> reader) throws IOException {
+        try (var parser = InformerJson.MAPPER.createParser(body)) {
             return read(parser, reader);
         } catch (DatabindException unfit) {
             throw unfit;
@@ -69,21 +69,21 @@ final class ListReader {
         }
     }
 
-    private static <T> Page<T> read(JsonParser parser, ItemReader<T> reader) {
+    private static <T> ListChunk<T> read(JsonParser parser, ItemReader<T> reader) {
         var meta = new ListMeta();
         List<T> items = new ArrayList<>();
-        List<Undecodable> undecodable = new ArrayList<>();
+        List<UndecodableObject> undecodable = new ArrayList<>();
         parser.nextToken();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
-                case "metadata" -> meta = Json.MAPPER.readValue(parser, ListMeta.class);
+                case "metadata" -> meta = InformerJson.MAPPER.readValue(parser, ListMeta.class);
                 case "items" -> readItems(parser, reader, items, undecodable);
                 default -> parser.skipChildren();
             }
         }
         var next = meta.getContinue();
-        return new Page<>(
+        return new ListChunk<>(
                 meta.getResourceVersion(),
                 next == null || next.isEmpty() ? null : next,
                 items,
@@ -91,7 +91,7 @@ final class ListReader {
     }
 
     private static <T> void readItems(
-            JsonParser parser, ItemReader<T> reader, List<T> items, List<Undecodable> undecodable) {
+            JsonParser parser, ItemReader<T> reader, List<T> items, List<UndecodableObject> undecodable) {
         if (parser.currentToken() != JsonToken.START_ARRAY) {
             return;
         }

@@ -24,21 +24,21 @@ final class ListWatch<T extends HasMetadata> {
     private static final long HEADERS_WITHIN_SECONDS = 30;
 
     private final KubernetesClient client;
-    private final SingleHandshake handshake;
-    private final Resource<T> resource;
+    private final FirstRequestGate handshake;
+    private final WatchedResource<T> resource;
 
-    ListWatch(KubernetesClient client, SingleHandshake handshake, Resource<T> resource) {
+    ListWatch(KubernetesClient client, FirstRequestGate handshake, WatchedResource<T> resource) {
         this.client = client;
         this.handshake = handshake;
         this.resource = resource;
     }
 
     /** A whole list with the version that a watch goes on from. */
-    record Listed<T>(String resourceVersion, List<T> items, List<Undecodable> undecodable) {}
+    record ListResult<T>(String resourceVersion, List<T> items, List<UndecodableObject> undecodable) {}
 
-    Listed<T> list() throws IOException, InterruptedException {
+    ListResult<T> list() throws IOException, InterruptedException {
         List<T> items = new ArrayList<>();
-        List<Undecodable> undecodable = new ArrayList<>();
+        List<UndecodableObject> undecodable = new ArrayList<>();
         String next = null;
         while (true) {
             var page = page(next);
@@ -46,12 +46,12 @@ final class ListWatch<T extends HasMetadata> {
             undecodable.addAll(page.undecodable());
             next = page.next();
             if (next == null) {
-                return new Listed<>(page.resourceVersion(), items, undecodable);
+                return new ListResult<>(page.resourceVersion(), items, undecodable);
             }
         }
     }
 
-    private ListReader.Page<T> page(@Nullable String next)
+    private ListReader.ListChunk<T> page(@Nullable String next)
             throws IOException, InterruptedException {
         var query = "limit=" + PAGE + (next == null ? "" : "&continue=" + encode(next));
         try (var body = get(query, resource.acceptList())) {
@@ -104,7 +104,7 @@ final class ListWatch<T extends HasMetadata> {
         }
         try (var body = response.body()) {
             var text = new String(body.readNBytes(2048), StandardCharsets.UTF_8);
-            throw new ApiFailure(response.code(), text);
+            throw new ListWatchException(response.code(), text);
         }
     }
 

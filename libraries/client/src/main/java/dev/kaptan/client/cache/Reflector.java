@@ -1,6 +1,6 @@
 package dev.kaptan.client.cache;
 
-import dev.kaptan.client.work.Backoff;
+import dev.kaptan.client.workqueue.Backoff;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
@@ -50,7 +50,7 @@ final class Reflector<T extends HasMetadata> implements Runnable {
             watch(from);
             failures = 0;
             informer.remind();
-        } catch (ApiFailure failure) {
+        } catch (ListWatchException failure) {
             position = failure.expired() ? null : position;
             pause(failure);
         } catch (IOException | RuntimeException failure) {
@@ -83,11 +83,11 @@ final class Reflector<T extends HasMetadata> implements Runnable {
         informer.apply(event);
         position =
                 switch (event) {
-                    case WatchEvent.Stored<T>(T object) ->
+                    case WatchEvent.AddedOrModified<T>(T object) ->
                             object.getMetadata().getResourceVersion();
                     case WatchEvent.Deleted<T>(T object) ->
                             object.getMetadata().getResourceVersion();
-                    case WatchEvent.Unreadable<T>(Undecodable object, boolean deleted) ->
+                    case WatchEvent.DecodeFailed<T>(UndecodableObject object, boolean deleted) ->
                             object.identity().getMetadata().getResourceVersion();
                     case WatchEvent.Bookmark<T>(String version) -> version;
                 };

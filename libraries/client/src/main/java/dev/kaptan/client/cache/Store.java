@@ -27,7 +27,7 @@ public interface Store<T extends HasMetadata> {
 
     /** The objects of a namespace; costs by their number only. */
     default List<T> inNamespace(String namespace) {
-        return by(Index.NAMESPACE, namespace);
+        return by(CacheIndex.NAMESPACE, namespace);
     }
 
     /**

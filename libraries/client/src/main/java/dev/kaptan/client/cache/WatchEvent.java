@@ -13,7 +13,7 @@ import java.io.IOException;
 /** One line of a watch. */
 sealed interface WatchEvent<T> {
     /** The object was added or modified. */
-    record Stored<T>(T object) implements WatchEvent<T> {}
+    record AddedOrModified<T>(T object) implements WatchEvent<T> {}
 
     /** The object was deleted, or no longer matches the selector. */
     record Deleted<T>(T object) implements WatchEvent<T> {}
@@ -23,20 +23,19 @@ sealed interface WatchEvent<T> {
      *
      * @param deleted whether it is gone
      */
-    record Unreadable<T>(Undecodable object, boolean deleted) implements WatchEvent<T> {}
+    record DecodeFailed<T>(UndecodableObject object, boolean deleted) implements WatchEvent<T> {}
 
     /** Nothing happened up to this version. */
     record Bookmark<T>(String resourceVersion) implements WatchEvent<T> {}
 
     /**
      * Reads a line straight into the typed object.
-     *
-     * @throws ApiFailure when the line is an ERROR
+     * @throws ListWatchException when the line is an ERROR
      * @throws IOException when the line is no watch event
      */
     static <T extends HasMetadata> WatchEvent<T> parse(byte[] line, Class<T> type)
             throws IOException {
-        try (var parser = Json.MAPPER.createParser(line)) {
+        try (var parser = InformerJson.MAPPER.createParser(line)) {
             parser.nextToken();
             if (!"type".equals(parser.nextName())) {
                 throw new IOException("a watch event starts with its type");
@@ -53,9 +52,9 @@ sealed interface WatchEvent<T> {
 
     private static <T> WatchEvent<T> unreadable(
             byte[] line, Class<T> type, DatabindException cause) {
-        var event = Json.MAPPER.readTree(line);
-        return new Unreadable<>(
-                Undecodable.of(event.path("object"), type, cause),
+        var event = InformerJson.MAPPER.readTree(line);
+        return new DecodeFailed<>(
+                UndecodableObject.of(event.path("object"), type, cause),
                 event.path("type").asString("").equals("DELETED"));
     }
 
@@ -68,12 +67,12 @@ sealed interface WatchEvent<T> {
     private static <T extends HasMetadata> WatchEvent<T> read(
             JsonParser parser, String eventType, Class<T> type) throws IOException {
         if (eventType.equals("ERROR")) {
-            var status = Json.MAPPER.readValue(parser, Status.class);
-            throw new ApiFailure(status.getCode(), status.getMessage());
+            var status = InformerJson.MAPPER.readValue(parser, Status.class);
+            throw new ListWatchException(status.getCode(), status.getMessage());
         }
-        var object = Json.MAPPER.readValue(parser, type);
+        var object = InformerJson.MAPPER.readValue(parser, type);
         return switch (eventType) {
-            case "ADDED", "MODIFIED" -> new Stored<>(object);
+            case "ADDED", "MODIFIED" -> new AddedOrModified<>(object);
             case "DELETED" -> new Deleted<>(object);
             case "BOOKMARK" -> new Bookmark<>(object.getMetadata().getResourceVersion());
             default -> throw new IOException("unknown watch event type '" + eventType + "'");

@@ -29,7 +29,7 @@ public final class ApiConnection {
     private static final ResponseLimits LIMITS = ResponseLimits.forHeap(REQUEST_TIMEOUT);
 
     /** Readers of objects are made at their first use, which takes longer than most requests. */
-    private static final KubernetesSerialization SHARED = new TolerantSerialization();
+    private static final KubernetesSerialization SHARED = new NullTolerantSerialization();
 
     private ApiConnection() {}
 
@@ -61,7 +61,7 @@ public final class ApiConnection {
         config.setClientKeyAlgo(keyAlgorithm(config));
         config.setTlsVersions(new TlsVersion[] {TlsVersion.TLS_1_3, TlsVersion.TLS_1_2});
         keepFromLookingForTokens(config);
-        return ValidatingClient.of(
+        return NameValidatingClient.of(
                 new KubernetesClientBuilder()
                         .withConfig(config)
                         .withHttpClientBuilderConsumer(http ->
@@ -87,7 +87,7 @@ public final class ApiConnection {
                         .withUsername(null)
                         .withPassword(null)
                         .build();
-        return ValidatingClient.of(
+        return NameValidatingClient.of(
                 new KubernetesClientBuilder()
                         .withConfig(config)
                         .withKubernetesSerialization(client.getKubernetesSerialization())

@@ -59,7 +59,7 @@ final class ResponseLimits implements Interceptor {
     @Override
     public AsyncBody.Consumer<List<ByteBuffer>> consumer(
             AsyncBody.Consumer<List<ByteBuffer>> consumer, HttpRequest request) {
-        return isBuffered(consumer) ? new Counting(consumer, request) : consumer;
+        return isBuffered(consumer) ? new SizeLimitingConsumer(consumer, request) : consumer;
     }
 
     @Override
@@ -85,13 +85,13 @@ final class ResponseLimits implements Interceptor {
     }
 
     /** fabric8 cancels the exchange when a consumer throws. */
-    private final class Counting implements AsyncBody.Consumer<List<ByteBuffer>> {
+    private final class SizeLimitingConsumer implements AsyncBody.Consumer<List<ByteBuffer>> {
 
         private final AsyncBody.Consumer<List<ByteBuffer>> next;
         private final HttpRequest request;
         private long bytes;
 
-        Counting(AsyncBody.Consumer<List<ByteBuffer>> next, HttpRequest request) {
+        SizeLimitingConsumer(AsyncBody.Consumer<List<ByteBuffer>> next, HttpRequest request) {
             this.next = next;
             this.request = request;
         }

@@ -36,12 +36,12 @@ public final class LeaderElector implements Runnable {
     }
 
     private final LeaderElectionSettings settings;
-    private final LeaseAccess lease;
+    private final LeaseClient lease;
     private final Listener listener;
     private final InstantSource clock;
     private final InstantSource steady;
     private final Sleeper sleeper;
-    private final Election election;
+    private final LeaseElectionState election;
     private volatile boolean leading;
     private @Nullable Lease last;
     private Instant renewedAt = Instant.MIN;
@@ -52,7 +52,7 @@ public final class LeaderElector implements Runnable {
      */
     public LeaderElector(
             LeaderElectionSettings settings,
-            LeaseAccess lease,
+            LeaseClient lease,
             Listener listener,
             InstantSource clock,
             InstantSource steady,
@@ -63,7 +63,7 @@ public final class LeaderElector implements Runnable {
         this.clock = clock;
         this.steady = steady;
         this.sleeper = sleeper;
-        this.election = new Election(settings);
+        this.election = new LeaseElectionState(settings);
     }
 
     /** Whether this process leads. */

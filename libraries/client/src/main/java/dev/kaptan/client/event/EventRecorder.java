@@ -1,9 +1,9 @@
 package dev.kaptan.client.event;
 
-import dev.kaptan.client.cache.SkipReport;
-import dev.kaptan.client.meta.References;
-import dev.kaptan.client.meta.Times;
-import dev.kaptan.service.concurrent.WaitingThreads;
+import dev.kaptan.client.cache.SkippedObjectListener;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.ObjectReferences;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
@@ -36,8 +36,8 @@ public final class EventRecorder implements AutoCloseable {
     private final String component;
     private final String host;
     private final InstantSource clock;
-    private final Correlator correlator;
-    private final BlockingQueue<Told> queue;
+    private final EventCorrelator correlator;
+    private final BlockingQueue<QueuedEvent> queue;
     private final Counter dropped;
     private final Counter skipped;
     private final AtomicBoolean overflowing;
@@ -57,16 +57,16 @@ public final class EventRecorder implements AutoCloseable {
         this.component = component;
         this.host = host;
         this.clock = clock;
-        this.correlator = new Correlator();
+        this.correlator = new EventCorrelator();
         this.queue = new ArrayBlockingQueue<>(QUEUED);
         this.overflowing = new AtomicBoolean();
         this.dropped = meters.counter("events.dropped");
         this.skipped = meters.counter("informer.skipped.objects");
-        this.writer = WaitingThreads.builder().name(component + "-events").start(this::write);
+        this.writer = BlockingIoThreads.builder().name(component + "-events").start(this::write);
     }
 
     /** An event and where it goes. */
-    private record Told(ObjectEvent event, EventSink sink) {}
+    private record QueuedEvent(ObjectEvent event, EventSink sink) {}
 
     private EventRecorder(EventRecorder shared, String component, EventSink sink) {
         this.sink = sink;
@@ -93,18 +93,18 @@ public final class EventRecorder implements AutoCloseable {
 
     /** Records that something ordinary happened to an object. */
     public void normal(HasMetadata object, String reason, String message) {
-        record(References.to(object), EventType.NORMAL, reason, message);
+        record(ObjectReferences.to(object), EventType.NORMAL, reason, message);
     }
 
     /** Records that something may be wrong with an object. */
     public void warning(HasMetadata object, String reason, String message) {
-        record(References.to(object), EventType.WARNING, reason, message);
+        record(ObjectReferences.to(object), EventType.WARNING, reason, message);
     }
 
     /** Records for a reference, such as one with the {@code fieldPath} of a container. */
     public void record(ObjectReference regarding, EventType type, String reason, String message) {
         var event = new ObjectEvent(component, regarding, type, reason, message);
-        if (queue.offer(new Told(event, sink))) {
+        if (queue.offer(new QueuedEvent(event, sink))) {
             return;
         }
         dropped.increment();
@@ -114,8 +114,8 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     /** Where the informers of this component report what they skip. */
-    public SkipReport skips() {
-        return new SkipEvents(this, skipped);
+    public SkippedObjectListener skips() {
+        return new SkippedObjectReporter(this, skipped);
     }
 
     private void write() {
@@ -129,16 +129,16 @@ public final class EventRecorder implements AutoCloseable {
         }
     }
 
-    private void write(Told told) {
+    private void write(QueuedEvent told) {
         var event = told.event();
         var now = clock.instant();
         try {
             switch (correlator.judge(event, now)) {
-                case Correlator.Verdict.Fresh(var fresh, var series) ->
+                case EventCorrelator.CorrelationResult.NewEvent(var fresh, var series) ->
                         create(told.sink(), fresh, series, now);
-                case Correlator.Verdict.Repeated(var repeated, var name, var series) ->
+                case EventCorrelator.CorrelationResult.RepeatedEvent(var repeated, var name, var series) ->
                         repeat(told.sink(), repeated, name, series, now);
-                case Correlator.Verdict.TooMany tooMany ->
+                case EventCorrelator.CorrelationResult.RateLimited tooMany ->
                         LOG.debug("event dropped, its object has too many: {}", event.message());
             }
         } catch (RuntimeException refused) {
@@ -148,7 +148,7 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     private void repeat(
-            EventSink sink, ObjectEvent event, String name, Correlator.Series series, Instant now) {
+            EventSink sink, ObjectEvent event, String name, EventCorrelator.RecordedSeries series, Instant now) {
         try {
             sink.repeat(onWire(event, name, series, now));
         } catch (KubernetesClientException refused) {
@@ -159,14 +159,14 @@ public final class EventRecorder implements AutoCloseable {
         }
     }
 
-    private void create(EventSink sink, ObjectEvent event, Correlator.Series series, Instant now) {
+    private void create(EventSink sink, ObjectEvent event, EventCorrelator.RecordedSeries series, Instant now) {
         long nanos = now.getEpochSecond() * 1_000_000_000L + now.getNano();
         var name = event.regarding().getName() + "." + Long.toHexString(nanos);
         sink.create(onWire(event, name, series, now));
         correlator.created(series, name);
     }
 
-    private Event onWire(ObjectEvent event, String name, Correlator.Series series, Instant now) {
+    private Event onWire(ObjectEvent event, String name, EventCorrelator.RecordedSeries series, Instant now) {
         return new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace(event))
@@ -179,8 +179,8 @@ public final class EventRecorder implements AutoCloseable {
                 .withNewSource(event.source(), host.isEmpty() ? null : host)
                 .withReportingComponent(event.source())
                 .withReportingInstance(host)
-                .withFirstTimestamp(Times.seconds(series.since()))
-                .withLastTimestamp(Times.seconds(now))
+                .withFirstTimestamp(ApiTimestamps.seconds(series.since()))
+                .withLastTimestamp(ApiTimestamps.seconds(now))
                 .withCount(series.count())
                 .build();
     }

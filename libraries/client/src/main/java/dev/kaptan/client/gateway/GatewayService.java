@@ -1,7 +1,7 @@
 package dev.kaptan.client.gateway;
 
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.meta.Owners;
+import dev.kaptan.client.meta.OwnerReferences;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
@@ -46,7 +46,7 @@ public final class GatewayService {
     /** The uid of the Gateway that a Service belongs to; null for other Services. */
     public static @Nullable String ownerOf(Service service) {
         var labels = service.getMetadata().getLabels();
-        var owner = Owners.controllerOf(service);
+        var owner = OwnerReferences.controllerOf(service);
         return labels != null
                         && OURS.equals(labels.get(MANAGER))
                         && owner != null

@@ -93,6 +93,6 @@ public final class ManifestObject {
     }
 
     private String place(String field) {
-        return file + ":" + FieldLines.line(node, field) + ": ";
+        return file + ":" + FieldLineLocator.line(node, field) + ": ";
     }
 }

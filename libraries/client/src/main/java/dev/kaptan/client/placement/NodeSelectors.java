@@ -1,6 +1,6 @@
 package dev.kaptan.client.placement;
 
-import dev.kaptan.client.meta.Selectors;
+import dev.kaptan.client.meta.LabelSelectors;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
@@ -19,7 +19,7 @@ public final class NodeSelectors {
     public static boolean match(PodSpec pod, Node node) {
         var given = node.getMetadata().getLabels();
         Map<String, String> labels = given == null ? Map.of() : given;
-        if (!Selectors.matchesAll(pod.getNodeSelector(), labels)) {
+        if (!LabelSelectors.matchesAll(pod.getNodeSelector(), labels)) {
             return false;
         }
         var affinity = pod.getAffinity() == null ? null : pod.getAffinity().getNodeAffinity();

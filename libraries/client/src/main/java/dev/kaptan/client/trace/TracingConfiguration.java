@@ -23,13 +23,13 @@ public class TracingConfiguration {
     static final String ENDPOINT = "management.opentelemetry.tracing.export.otlp.endpoint";
 
     @Bean(destroyMethod = "close")
-    PodSpans podTrace(
+    SpanRecordingPodTracer podTrace(
             @Value("${" + ENDPOINT + "}") String endpoint,
             @Value("${spring.application.name}") String service) {
         var sdk = new TraceCollector(endpoint).sdk(service).build().getOpenTelemetrySdk();
         var tracer =
                 new OtelTracer(
                         sdk.getTracer("dev.kaptan"), new OtelCurrentTraceContext(), event -> {});
-        return new PodSpans(tracer, () -> sdk.shutdown().join(2, TimeUnit.SECONDS));
+        return new SpanRecordingPodTracer(tracer, () -> sdk.shutdown().join(2, TimeUnit.SECONDS));
     }
 }

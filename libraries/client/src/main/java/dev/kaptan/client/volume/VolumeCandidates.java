@@ -1,6 +1,6 @@
 package dev.kaptan.client.volume;
 
-import dev.kaptan.client.cache.Index;
+import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
@@ -20,7 +20,7 @@ public final class VolumeCandidates {
     private final Store<PersistentVolume> volumes;
 
     public VolumeCandidates(Informer<PersistentVolume> volumes) {
-        this.volumes = volumes.index(new Index<>(FOR, volume -> List.of(holder(volume)))).store();
+        this.volumes = volumes.index(new CacheIndex<>(FOR, volume -> List.of(holder(volume)))).store();
     }
 
     private static String holder(PersistentVolume volume) {

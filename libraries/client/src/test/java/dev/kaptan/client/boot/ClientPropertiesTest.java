@@ -1,9 +1,9 @@
 package dev.kaptan.client.boot;
 
+import dev.kaptan.client.connect.Credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.client.connect.Credentials;
 
 import org.junit.jupiter.api.Test;
 

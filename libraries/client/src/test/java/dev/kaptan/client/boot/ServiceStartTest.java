@@ -1,11 +1,11 @@
 package dev.kaptan.client.boot;
 
+import dev.kaptan.client.cache.SharedInformers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.kaptan.client.cache.Informers;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 
@@ -31,19 +31,19 @@ class ServiceStartTest {
     @Import({ActuatorConfiguration.class, ClientConfiguration.class})
     static class Service {
         @Bean
-        Component component() {
-            return new Component("test", "test-component", "");
+        ComponentIdentity component() {
+            return new ComponentIdentity("test", "test-component", "");
         }
 
         @Bean
-        Patience patience() {
-            return new Patience();
+        BlockingController patience() {
+            return new BlockingController();
         }
     }
 
     /** Answers when it is told to. */
     @RestController
-    static class Patience {
+    static class BlockingController {
         final CountDownLatch over = new CountDownLatch(1);
 
         @GetMapping("/wait")
@@ -86,7 +86,7 @@ class ServiceStartTest {
                         .write("GET /wait HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
             }
             assertThat(get(context, "/healthz").statusCode()).isEqualTo(200);
-            context.getBean(Patience.class).over.countDown();
+            context.getBean(BlockingController.class).over.countDown();
         } finally {
             for (var socket : waiting) {
                 socket.close();
@@ -97,7 +97,7 @@ class ServiceStartTest {
     @Test
     void isUnhealthyWhileAnInformerHasNoList() throws Exception {
         try (var context = start("--kaptan.client.master=http://127.0.0.1:1")) {
-            var informers = context.getBean(Informers.class);
+            var informers = context.getBean(SharedInformers.class);
             informers.of(ConfigMap.class);
             informers.start();
 

@@ -37,7 +37,7 @@ class IndexedStoreTest {
         Map<ObjectKey, Pod> model = new HashMap<>();
         for (int i = 0; i < 5000; i++) {
             if (i == 2500) {
-                store.addIndex(Index.podsByNode());
+                store.addIndex(CacheIndex.podsByNode());
             }
             var pod =
                     pod(
@@ -60,7 +60,7 @@ class IndexedStoreTest {
                     model.values().stream()
                             .filter(pod -> node.equals(pod.getSpec().getNodeName()))
                             .toList();
-            assertThat(store.by(Index.NODE, node))
+            assertThat(store.by(CacheIndex.NODE, node))
                     .as("seed %d", seed)
                     .containsExactlyInAnyOrderElementsOf(expected);
         }

@@ -1,9 +1,9 @@
 package dev.kaptan.client.cache;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -17,7 +17,7 @@ class NullListsTest {
 
     @Test
     void informersReadThemAsEmpty() {
-        var slice = Json.MAPPER.readValue(SLICE, EndpointSlice.class);
+        var slice = InformerJson.MAPPER.readValue(SLICE, EndpointSlice.class);
         assertThat(slice.getPorts()).isEmpty();
         assertThat(slice.getEndpoints()).isEmpty();
     }

@@ -62,7 +62,7 @@ class ApiConnectionTest {
         var registry = new SimpleMeterRegistry();
         var address = "http://127.0.0.1:" + server.getAddress().getPort();
         var server = new Credentials.Explicit(address, null, null, null, "first");
-        try (var first = ApiConnection.open(server, "test", new RequestMeters(registry));
+        try (var first = ApiConnection.open(server, "test", new RestClientMetrics(registry));
                 var second = ApiConnection.withoutUser(first, new Interceptor() {})) {
             assertThatExceptionOfType(KubernetesClientException.class)
                     .isThrownBy(() -> second.namespaces().list());

@@ -136,7 +136,7 @@ class ResponseLimitsTest {
                     }
                 });
         try (var client = client(Duration.ofMinutes(5))) {
-            assertThat(Pager.list(options -> client.nodes().list(options)))
+            assertThat(ListPager.list(options -> client.nodes().list(options)))
                     .extracting(node -> node.getMetadata().getName())
                     .containsExactly("a", "b");
         }

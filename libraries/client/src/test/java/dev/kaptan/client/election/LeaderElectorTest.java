@@ -1,9 +1,9 @@
 package dev.kaptan.client.election;
 
+import dev.kaptan.client.workqueue.FakeClock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.client.work.ManualTime;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 class LeaderElectorTest {
-    private final ManualTime time = new ManualTime();
+    private final FakeClock time = new FakeClock();
     private final SharedLease lease = new SharedLease();
     private Duration ahead = Duration.ZERO;
 
@@ -25,8 +25,8 @@ class LeaderElectorTest {
         private Lease stored;
         private long version;
 
-        LeaseAccess access(Candidate candidate) {
-            return new LeaseAccess() {
+        LeaseClient access(Candidate candidate) {
+            return new LeaseClient() {
                 @Override
                 public Lease get() {
                     candidate.requireConnected();

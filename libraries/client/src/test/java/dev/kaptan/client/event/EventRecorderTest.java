@@ -1,8 +1,8 @@
 package dev.kaptan.client.event;
 
+import dev.kaptan.client.meta.ObjectReferences;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.meta.References;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 @Timeout(60)
 class EventRecorderTest {
-    private final Sink sink = new Sink();
+    private final RecordingSink sink = new RecordingSink();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final EventRecorder recorder =
             new EventRecorder(sink, "tester", "", InstantSource.system(), meters);
@@ -37,7 +37,7 @@ class EventRecorderTest {
                     .endMetadata()
                     .build();
 
-    private static final class Sink implements EventSink {
+    private static final class RecordingSink implements EventSink {
         private final BlockingQueue<Event> created = new LinkedBlockingQueue<>();
         private final BlockingQueue<Event> repeated = new LinkedBlockingQueue<>();
         private volatile boolean forgetful;
@@ -150,11 +150,11 @@ class EventRecorderTest {
 
     @Test
     void whatWasCutOffStillCounts() {
-        var correlator = new Correlator();
+        var correlator = new EventCorrelator();
         var event =
                 new ObjectEvent(
-                        "tester", References.to(pod), EventType.WARNING, "BackOff", "back-off");
-        if (correlator.judge(event, Instant.EPOCH) instanceof Correlator.Verdict.Fresh fresh) {
+                        "tester", ObjectReferences.to(pod), EventType.WARNING, "BackOff", "back-off");
+        if (correlator.judge(event, Instant.EPOCH) instanceof EventCorrelator.CorrelationResult.NewEvent fresh) {
             correlator.created(fresh.series(), "pod.1");
         }
         for (int i = 2; i <= 100; i++) {
@@ -163,7 +163,7 @@ class EventRecorderTest {
         var later = correlator.judge(event, Instant.EPOCH.plus(Duration.ofMinutes(5)));
         assertThat(later)
                 .isInstanceOfSatisfying(
-                        Correlator.Verdict.Repeated.class,
+                        EventCorrelator.CorrelationResult.RepeatedEvent.class,
                         repeated -> assertThat(repeated.series().count()).isEqualTo(101));
     }
 

@@ -45,13 +45,12 @@ public final class CertificateRequest {
 
     /**
      * Reads the first PEM block.
-     *
-     * @throws MalformedRequestException where it is no request, or the signature is wrong
+     * @throws MalformedCsrException where it is no request, or the signature is wrong
      */
     public static CertificateRequest parse(byte[] pem) {
         PemObject block = firstBlock(pem);
         if (block == null || !block.getType().equals(PEM_TYPE)) {
-            throw new MalformedRequestException("PEM block type must be " + PEM_TYPE);
+            throw new MalformedCsrException("PEM block type must be " + PEM_TYPE);
         }
         try {
             var request = new PKCS10CertificationRequest(block.getContent());
@@ -59,7 +58,7 @@ public final class CertificateRequest {
             requireText(request.getSubject());
             return new CertificateRequest(request);
         } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
-            throw new MalformedRequestException(
+            throw new MalformedCsrException(
                     "the block holds no PKCS #10 request: " + malformed.getMessage());
         }
     }
@@ -79,11 +78,11 @@ public final class CertificateRequest {
                     new JcaContentVerifierProviderBuilder()
                             .build(request.getSubjectPublicKeyInfo());
             if (!request.isSignatureValid(verifier)) {
-                throw new MalformedRequestException(
+                throw new MalformedCsrException(
                         "the signature was not made with the key of the request");
             }
         } catch (OperatorCreationException | PKCSException unusable) {
-            throw new MalformedRequestException(
+            throw new MalformedCsrException(
                     "the signature cannot be checked: " + unusable.getMessage());
         }
     }
@@ -101,7 +100,7 @@ public final class CertificateRequest {
                                 value instanceof ASN1UTF8String
                                         || value instanceof ASN1PrintableString);
         if (!readable) {
-            throw new MalformedRequestException(
+            throw new MalformedCsrException(
                     "names in the subject must be of the type UTF8String or PrintableString");
         }
     }

@@ -37,7 +37,7 @@ public final class CoalescedCall<T> {
     public static <T> CoalescedCall<T> ofBlocking(Supplier<T> call) {
         return new CoalescedCall<>(
                 () -> CompletableFuture.completedFuture(call.get()),
-                task -> WaitingThreads.builder().start(task));
+                task -> BlockingIoThreads.builder().start(task));
     }
 
     /** Blocks until the answer is there; throws what the call throws. */

@@ -1,6 +1,6 @@
 package dev.kaptan.service.trace;
 
-import dev.kaptan.service.call.CompanyProxies;
+import dev.kaptan.service.httpclient.ProxyEnvironment;
 
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
@@ -16,11 +16,11 @@ import java.util.Map;
  *
  * @param proxies on the way to it
  */
-public record TraceCollector(URI endpoint, CompanyProxies proxies) {
+public record TraceCollector(URI endpoint, ProxyEnvironment proxies) {
 
     /** With the proxies of this process. */
     public TraceCollector(String endpoint) {
-        this(URI.create(endpoint), CompanyProxies.OF_PROCESS);
+        this(URI.create(endpoint), ProxyEnvironment.OF_PROCESS);
     }
 
     /**

@@ -66,7 +66,7 @@ class CertificateSubjectTest {
                 List.of(new DERUniversalString(masters), new DERBMPString("system:masters"))) {
             var name = new X500NameBuilder().addRDN(BCStyle.O, group).build();
             assertThatThrownBy(() -> request(name))
-                    .isInstanceOf(MalformedRequestException.class)
+                    .isInstanceOf(MalformedCsrException.class)
                     .hasMessageContaining("UTF8String or PrintableString");
         }
         for (ASN1Encodable group :

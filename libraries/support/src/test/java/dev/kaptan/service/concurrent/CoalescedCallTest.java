@@ -47,8 +47,8 @@ class CoalescedCallTest {
         var first = coalesced.join();
         var second = coalesced.join();
 
-        calls.getFirst().completeExceptionally(new CompletionException(new Refused()));
-        assertThat(first.exceptionNow()).isInstanceOf(Refused.class);
+        calls.getFirst().completeExceptionally(new CompletionException(new CallFailedException()));
+        assertThat(first.exceptionNow()).isInstanceOf(CallFailedException.class);
         assertThat(second).isNotDone();
 
         calls.getLast().complete(2L);
@@ -61,11 +61,11 @@ class CoalescedCallTest {
         var call =
                 CoalescedCall.ofBlocking(() -> {
                     if (attempts.incrementAndGet() == 1) {
-                        throw new Refused();
+                        throw new CallFailedException();
                     }
                     return attempts.get();
                 });
-        assertThatThrownBy(call::get).isInstanceOf(Refused.class);
+        assertThatThrownBy(call::get).isInstanceOf(CallFailedException.class);
         assertThat(call.get()).isEqualTo(2);
     }
 
@@ -129,7 +129,7 @@ class CoalescedCallTest {
         assertThat(overlaps).hasValue(0);
     }
 
-    private static final class Refused extends RuntimeException {
+    private static final class CallFailedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.service.trace;
 
+import dev.kaptan.service.httpclient.ProxyEnvironment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.service.call.CompanyProxies;
 
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +34,7 @@ class TraceCollectorTest {
         proxy.start();
         var url = "http://me:secret@127.0.0.1:" + proxy.getAddress().getPort();
         var endpoint = URI.create("http://traces.example.test:4318/v1/traces");
-        var collector = new TraceCollector(endpoint, new CompanyProxies(Map.of("HTTP_PROXY", url)));
+        var collector = new TraceCollector(endpoint, new ProxyEnvironment(Map.of("HTTP_PROXY", url)));
         // A busy machine may need more than the usual ten seconds for its first call.
         var patience =
                 Map.of("otel.exporter.otlp.timeout", "60s", "otel.bsp.export.timeout", "60s");

@@ -15,7 +15,7 @@ record HostPort(String protocol, String address, int number) {
     /** Those of all containers but init containers, which have ended when others start. */
     static List<HostPort> of(Pod pod) {
         return PodContainer.all(pod).stream()
-                .filter(container -> container.role() != PodContainer.Role.INIT)
+                .filter(container -> container.role() != PodContainer.ContainerRole.INIT)
                 .flatMap(container -> container.spec().getPorts().stream())
                 .filter(port -> port.getHostPort() != null && port.getHostPort() > 0)
                 .map(HostPort::of)

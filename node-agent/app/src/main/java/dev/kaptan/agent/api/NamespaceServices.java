@@ -1,7 +1,7 @@
 package dev.kaptan.agent.api;
 
-import dev.kaptan.agent.environment.ServiceVariables;
-import dev.kaptan.agent.worker.VisibleServices;
+import dev.kaptan.agent.environment.ServiceEnvVars;
+import dev.kaptan.agent.worker.ServiceEnvSource;
 import dev.kaptan.client.cache.Informer;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Map;
 
 /** The Services of a Pod's namespace, and {@code kubernetes} in any case. */
-public final class NamespaceServices implements VisibleServices {
+public final class NamespaceServices implements ServiceEnvSource {
     private final Informer<Service> services;
 
     public NamespaceServices(Informer<Service> services) {
@@ -26,6 +26,6 @@ public final class NamespaceServices implements VisibleServices {
         if (kubernetes != null) {
             candidates.add(kubernetes);
         }
-        return ServiceVariables.of(pod, candidates);
+        return ServiceEnvVars.of(pod, candidates);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.api;
 
-import dev.kaptan.agent.manifest.Mirrors;
-import dev.kaptan.agent.spec.PodFacts;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.staticpod.MirrorPodSyncer;
 import dev.kaptan.agent.worker.PodApi;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 import java.net.HttpURLConnection;
 
 /** Writes what becomes of static Pods to their mirrors, and of all others to themselves. */
-public final class StaticPodApi implements PodApi, Mirrors.MirrorApi {
+public final class StaticPodApi implements PodApi, MirrorPodSyncer.MirrorPodClient {
     private final KubernetesClient client;
     private final PodApi api;
-    private final BoundPods pods;
+    private final NodePodSource pods;
 
-    public StaticPodApi(KubernetesClient client, PodApi api, BoundPods pods) {
+    public StaticPodApi(KubernetesClient client, PodApi api, NodePodSource pods) {
         this.client = client;
         this.api = api;
         this.pods = pods;
@@ -28,12 +28,12 @@ public final class StaticPodApi implements PodApi, Mirrors.MirrorApi {
     /** Null for a static Pod without a mirror: its status is written when that is there. */
     @Override
     public @Nullable Pod updateStatus(Pod pod, PodStatus status) {
-        if (!PodFacts.isStatic(pod)) {
+        if (!PodAccessors.isStatic(pod)) {
             return api.updateStatus(pod, status);
         }
         var mirror = pods.mirror(pod);
         var written = mirror == null ? null : api.updateStatus(mirror, status);
-        return written == null ? null : BoundPods.shown(pod, written);
+        return written == null ? null : NodePodSource.shown(pod, written);
     }
 
     @Override

@@ -1,34 +1,42 @@
 package dev.kaptan.agent.boot;
 
-import dev.kaptan.agent.api.ApiPods;
-import dev.kaptan.agent.api.ApiReferences;
-import dev.kaptan.agent.api.BoundPods;
-import dev.kaptan.agent.api.RecordedPodEvents;
+import dev.kaptan.agent.api.ApiConfigSource;
+import dev.kaptan.agent.api.NodePodSource;
+import dev.kaptan.agent.api.PodApiClient;
+import dev.kaptan.agent.api.PodEventRecorder;
 import dev.kaptan.agent.api.StaticPodApi;
-import dev.kaptan.agent.csi.DriverRegistration;
-import dev.kaptan.agent.device.DeviceDrivers;
-import dev.kaptan.agent.manifest.Mirrors;
-import dev.kaptan.agent.manifest.StaticPods;
-import dev.kaptan.agent.node.FactFinder;
-import dev.kaptan.agent.node.NodeReporter;
+import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.agent.boot.metrics.InstrumentedRuntime;
+import dev.kaptan.agent.boot.metrics.PlegMetrics;
+import dev.kaptan.agent.boot.metrics.TracedRuntime;
+import dev.kaptan.agent.boot.network.HostNetworkServices;
+import dev.kaptan.agent.boot.network.ServiceProxyConfiguration;
+import dev.kaptan.agent.boot.network.SharedHost;
+import dev.kaptan.agent.boot.server.KubeletApiConfiguration;
+import dev.kaptan.agent.csi.CsiRegistrationHandler;
+import dev.kaptan.agent.device.DraPluginManager;
+import dev.kaptan.agent.eviction.EvictionManager;
+import dev.kaptan.agent.eviction.StorageLimitEnforcer;
+import dev.kaptan.agent.node.NodeInfoCollector;
 import dev.kaptan.agent.node.NodeSettings;
-import dev.kaptan.agent.plugin.PluginWatch;
-import dev.kaptan.agent.pressure.PressureLoop;
-import dev.kaptan.agent.pressure.StorageLimits;
-import dev.kaptan.agent.reference.References;
-import dev.kaptan.agent.shutdown.NodeShutdown;
+import dev.kaptan.agent.node.NodeStatusReporter;
+import dev.kaptan.agent.plugin.PluginWatcher;
+import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.shutdown.NodeShutdownManager;
 import dev.kaptan.agent.simulated.SimulatedPod;
-import dev.kaptan.agent.volume.PodVolumes;
+import dev.kaptan.agent.staticpod.MirrorPodSyncer;
+import dev.kaptan.agent.staticpod.StaticPodSource;
+import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.agent.worker.PodEvents;
 import dev.kaptan.agent.worker.PodWorkers;
-import dev.kaptan.agent.worker.RuntimeView;
+import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.client.boot.ActuatorConfiguration;
 import dev.kaptan.client.boot.ClientConfiguration;
-import dev.kaptan.client.boot.Component;
-import dev.kaptan.client.cache.Informers;
-import dev.kaptan.client.cache.Resource;
+import dev.kaptan.client.boot.ComponentIdentity;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.trace.PodTrace;
+import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.runtime.ContainerRuntime;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -58,15 +66,15 @@ import java.util.function.UnaryOperator;
     WorkerConfiguration.class,
     CsiConfiguration.class,
     PluginConfiguration.class,
-    RoomConfiguration.class,
+    EvictionConfiguration.class,
     KubeletApiConfiguration.class,
     ServiceProxyConfiguration.class
 })
 public class AgentConfiguration {
 
     @Bean
-    Component component(AgentProperties properties) {
-        return new Component("kubelet", "kubelet", properties.nodeName());
+    ComponentIdentity component(AgentProperties properties) {
+        return new ComponentIdentity("kubelet", "kubelet", properties.nodeName());
     }
 
     @Bean
@@ -81,76 +89,76 @@ public class AgentConfiguration {
 
     @Bean(destroyMethod = "close")
     ContainerRuntime containerRuntime(
-            AgentProperties properties, MeterRegistry registry, ObjectProvider<PodTrace> trace) {
-        var runtime = MeteredRuntime.of(NodeRuntime.of(properties), registry);
+            AgentProperties properties, MeterRegistry registry, ObjectProvider<PodTracer> trace) {
+        var runtime = InstrumentedRuntime.of(ContainerRuntimeFactory.of(properties), registry);
         var traced = trace.getIfAvailable();
         return traced == null ? runtime : TracedRuntime.of(runtime, traced);
     }
 
     @Bean
-    BoundPods boundPods(Informers informers, StaticPods statics, AgentProperties properties) {
-        return new BoundPods(
-                informers.of(Resource.of(Pod.class, "spec.nodeName=" + properties.nodeName())),
+    NodePodSource boundPods(SharedInformers informers, StaticPodSource statics, AgentProperties properties) {
+        return new NodePodSource(
+                informers.of(WatchedResource.of(Pod.class, "spec.nodeName=" + properties.nodeName())),
                 statics,
                 properties.simulated() ? SimulatedPod::of : UnaryOperator.identity());
     }
 
     @Bean
-    StaticPods staticPods(AgentProperties properties, RuntimeView view) {
+    StaticPodSource staticPods(AgentProperties properties, RuntimePodCache view) {
         var directory = properties.staticPodPath();
-        return new StaticPods(
+        return new StaticPodSource(
                 directory == null ? properties.dataDir().resolve("manifests") : directory,
                 properties.nodeName(),
                 uid -> !view.of(uid).isEmpty());
     }
 
     @Bean
-    StaticPodApi podApi(KubernetesClient client, BoundPods pods) {
-        return new StaticPodApi(client, new ApiPods(client), pods);
+    StaticPodApi podApi(KubernetesClient client, NodePodSource pods) {
+        return new StaticPodApi(client, new PodApiClient(client), pods);
     }
 
     @Bean
-    WatchedNode watchedNode(
-            Informers informers, KubernetesClient client, AgentProperties properties) {
-        return new WatchedNode(informers, client, properties);
+    InformerNodeSource watchedNode(
+            SharedInformers informers, KubernetesClient client, AgentProperties properties) {
+        return new InformerNodeSource(informers, client, properties);
     }
 
     @Bean
-    Mirrors mirrors(
-            StaticPods statics,
+    MirrorPodSyncer mirrors(
+            StaticPodSource statics,
             StaticPodApi api,
-            BoundPods pods,
-            WatchedNode node,
+            NodePodSource pods,
+            InformerNodeSource node,
             PodWorkers workers,
             InstantSource clock) {
-        return new Mirrors(statics, api, pods::objects, node::known, workers::wake, clock);
+        return new MirrorPodSyncer(statics, api, pods::objects, node::known, workers::wake, clock);
     }
 
     @Bean
-    References references(KubernetesClient client) {
-        return new ApiReferences(client);
+    ConfigSource references(KubernetesClient client) {
+        return new ApiConfigSource(client);
     }
 
     @Bean
     PodEvents podEvents(EventRecorder recorder) {
-        return new RecordedPodEvents(recorder);
+        return new PodEventRecorder(recorder);
     }
 
     @Bean
-    RuntimeView runtimeView(ContainerRuntime runtime, PodVolumes volumes, MeterRegistry registry) {
-        return new RuntimeView(runtime, volumes::owns, new MeteredLooks(registry));
+    RuntimePodCache runtimeView(ContainerRuntime runtime, VolumeManager volumes, MeterRegistry registry) {
+        return new RuntimePodCache(runtime, volumes::owns, new PlegMetrics(registry));
     }
 
     @Bean
-    NodeReporter nodeReporter(
+    NodeStatusReporter nodeReporter(
             KubernetesClient client,
-            Informers informers,
+            SharedInformers informers,
             ContainerRuntime runtime,
             EventRecorder recorder,
             AgentProperties properties,
-            PressureLoop pressure,
-            NodeShutdown shutdown,
-            ObjectProvider<HostServices> services,
+            EvictionManager pressure,
+            NodeShutdownManager shutdown,
+            ObjectProvider<HostNetworkServices> services,
             ObjectProvider<SharedHost> host,
             InstantSource clock) {
         var own = services.getIfAvailable();
@@ -164,14 +172,14 @@ public class AgentConfiguration {
                         properties.nodeLabels(),
                         properties.maxPods(),
                         properties.nodesOnEngine());
-        return new NodeReporter(
+        return new NodeStatusReporter(
                 client,
                 informers.of(ownNode(properties)),
-                new FactFinder(
+                new NodeInfoCollector(
                         runtime,
                         properties.dataDir(),
-                        () -> NodeRuntime.news(properties),
-                        () -> shutdown.isUnderWay() ? NodeShutdown.MESSAGE : null,
+                        () -> ContainerRuntimeFactory.news(properties),
+                        () -> shutdown.isUnderWay() ? NodeShutdownManager.MESSAGE : null,
                         pressure::conditions,
                         () ->
                                 own != null
@@ -185,33 +193,33 @@ public class AgentConfiguration {
     }
 
     /** The object of this node alone. */
-    static Resource<Node> ownNode(AgentProperties properties) {
-        return Resource.of(Node.class, "metadata.name=" + properties.nodeName());
+    static WatchedResource<Node> ownNode(AgentProperties properties) {
+        return WatchedResource.of(Node.class, "metadata.name=" + properties.nodeName());
     }
 
     @Bean
     AgentLoop agentLoop(
-            Informers informers,
+            SharedInformers informers,
             AgentProperties properties,
-            BoundPods pods,
-            RuntimeView view,
-            PodVolumes volumes,
+            NodePodSource pods,
+            RuntimePodCache view,
+            VolumeManager volumes,
             PodWorkers workers,
             ContainerRuntime runtime,
-            NodeReporter reporter,
-            NodeShutdown shutdown,
-            PressureLoop pressure,
-            StorageLimits limits,
-            Mirrors mirrors,
-            DriverRegistration storageDrivers,
-            DeviceDrivers deviceDrivers,
-            PluginWatch plugins,
+            NodeStatusReporter reporter,
+            NodeShutdownManager shutdown,
+            EvictionManager pressure,
+            StorageLimitEnforcer limits,
+            MirrorPodSyncer mirrors,
+            CsiRegistrationHandler storageDrivers,
+            DraPluginManager deviceDrivers,
+            PluginWatcher plugins,
             ExecutorService agentThreads) {
-        var statics = new Repeated("static Pods", Duration.ofSeconds(2), mirrors::look);
-        var room = new Repeated("the node's room", Duration.ofSeconds(10), pressure::look);
-        var storage = new Repeated("limits on disk", Duration.ofSeconds(10), limits::look);
+        var statics = new PeriodicTask("static Pods", Duration.ofSeconds(2), mirrors::look);
+        var room = new PeriodicTask("the node's room", Duration.ofSeconds(10), pressure::look);
+        var storage = new PeriodicTask("limits on disk", Duration.ofSeconds(10), limits::look);
         var drivers =
-                new Repeated(
+                new PeriodicTask(
                         "drivers",
                         Duration.ofSeconds(2),
                         () -> {
@@ -222,7 +230,7 @@ public class AgentConfiguration {
                         });
         return new AgentLoop(
                 informers,
-                Resource.of(Pod.class, "spec.nodeName=" + properties.nodeName()),
+                WatchedResource.of(Pod.class, "spec.nodeName=" + properties.nodeName()),
                 pods,
                 view,
                 volumes,

@@ -1,16 +1,16 @@
 package dev.kaptan.agent.boot;
 
-import dev.kaptan.agent.api.BoundPods;
-import dev.kaptan.agent.node.NodeReporter;
-import dev.kaptan.agent.shutdown.NodeShutdown;
-import dev.kaptan.agent.volume.PodVolumes;
+import dev.kaptan.agent.api.NodePodSource;
+import dev.kaptan.agent.node.NodeStatusReporter;
+import dev.kaptan.agent.shutdown.NodeShutdownManager;
+import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.agent.worker.PodWorkers;
-import dev.kaptan.agent.worker.RuntimeView;
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Informers;
-import dev.kaptan.client.cache.Resource;
+import dev.kaptan.agent.worker.RuntimePodCache;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.runtime.ContainerRuntime;
-import dev.kaptan.runtime.RuntimeFailure;
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Subscription;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -37,15 +37,15 @@ final class AgentLoop implements SmartLifecycle {
     private static final Duration RELIST = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(2);
 
-    private final Informers informers;
-    private final Resource<Pod> boundPods;
-    private final BoundPods pods;
-    private final RuntimeView view;
-    private final PodVolumes volumes;
+    private final SharedInformers informers;
+    private final WatchedResource<Pod> boundPods;
+    private final NodePodSource pods;
+    private final RuntimePodCache view;
+    private final VolumeManager volumes;
     private final PodWorkers workers;
     private final ContainerRuntime runtime;
-    private final NodeReporter reporter;
-    private final NodeShutdown shutdown;
+    private final NodeStatusReporter reporter;
+    private final NodeShutdownManager shutdown;
     private final List<Runnable> others;
     private final ExecutorService threads;
     private final Semaphore changed = new Semaphore(0);
@@ -57,15 +57,15 @@ final class AgentLoop implements SmartLifecycle {
      * @param others loops that begin once all Pods are known
      */
     AgentLoop(
-            Informers informers,
-            Resource<Pod> boundPods,
-            BoundPods pods,
-            RuntimeView view,
-            PodVolumes volumes,
+            SharedInformers informers,
+            WatchedResource<Pod> boundPods,
+            NodePodSource pods,
+            RuntimePodCache view,
+            VolumeManager volumes,
             PodWorkers workers,
             ContainerRuntime runtime,
-            NodeReporter reporter,
-            NodeShutdown shutdown,
+            NodeStatusReporter reporter,
+            NodeShutdownManager shutdown,
             List<Runnable> others,
             ExecutorService threads) {
         this.informers = informers;
@@ -96,7 +96,7 @@ final class AgentLoop implements SmartLifecycle {
             while (!pods.synced() || !relist()) {
                 Thread.sleep(pods.synced() ? RETRY : GATHER);
             }
-            informers.of(boundPods).handle(Handler.onAny(pod -> wake(pod)));
+            informers.of(boundPods).handle(InformerEventHandler.onAny(pod -> wake(pod)));
             view.onChange(workers::wake);
             others.forEach(threads::execute);
             remindAll();
@@ -123,7 +123,7 @@ final class AgentLoop implements SmartLifecycle {
             view.relist();
             lastFailure = "";
             return true;
-        } catch (RuntimeFailure failure) {
+        } catch (ContainerRuntimeException failure) {
             tellOnce(String.valueOf(failure.getMessage()));
             return false;
         }

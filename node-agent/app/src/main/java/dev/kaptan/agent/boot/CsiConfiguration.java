@@ -1,18 +1,20 @@
 package dev.kaptan.agent.boot;
 
-import dev.kaptan.agent.api.ApiStorage;
-import dev.kaptan.agent.api.BoundPods;
-import dev.kaptan.agent.csi.Attachments;
-import dev.kaptan.agent.csi.CsiVolumes;
-import dev.kaptan.agent.csi.DriverRegistration;
-import dev.kaptan.agent.csi.Drivers;
-import dev.kaptan.agent.csi.KubeletChoice;
+import dev.kaptan.agent.api.NodePodSource;
+import dev.kaptan.agent.api.StorageApiClient;
+import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.agent.boot.config.CsiProperties;
+import dev.kaptan.agent.csi.CsiDriversStore;
+import dev.kaptan.agent.csi.CsiMounter;
+import dev.kaptan.agent.csi.CsiRegistrationHandler;
 import dev.kaptan.agent.csi.KubeletDirectory;
+import dev.kaptan.agent.csi.KubeletDirectorySelector;
 import dev.kaptan.agent.csi.StorageApi;
-import dev.kaptan.agent.node.FactFinder;
-import dev.kaptan.agent.plugin.PluginSockets;
-import dev.kaptan.agent.reference.References;
-import dev.kaptan.agent.spec.PodFacts;
+import dev.kaptan.agent.csi.VolumeAttachmentTracker;
+import dev.kaptan.agent.node.NodeInfoCollector;
+import dev.kaptan.agent.plugin.PluginSocketClient;
+import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.volume.TokenCache;
 import dev.kaptan.client.event.EventRecorder;
 
@@ -34,7 +36,7 @@ class CsiConfiguration {
     @Bean
     KubeletDirectory kubeletDirectory(AgentProperties agent, CsiProperties properties) {
         try {
-            return KubeletChoice.make(agent.dataDir(), properties.kubeletDir());
+            return KubeletDirectorySelector.make(agent.dataDir(), properties.kubeletDir());
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "set kaptan.agent.csi.kubelet-dir to a directory that can be written", e);
@@ -42,53 +44,53 @@ class CsiConfiguration {
     }
 
     @Bean
-    Drivers drivers() {
-        return new Drivers();
+    CsiDriversStore drivers() {
+        return new CsiDriversStore();
     }
 
     @Bean
     StorageApi storageApi(
             KubernetesClient client, AgentProperties properties, EventRecorder events) {
-        return new ApiStorage(client, properties.nodeName(), events);
+        return new StorageApiClient(client, properties.nodeName(), events);
     }
 
     @Bean
-    Attachments attachments(KubeletDirectory kubelet, StorageApi api, InstantSource clock) {
-        return new Attachments(kubelet, api, clock);
+    VolumeAttachmentTracker attachments(KubeletDirectory kubelet, StorageApi api, InstantSource clock) {
+        return new VolumeAttachmentTracker(kubelet, api, clock);
     }
 
     @Bean
-    CsiVolumes csiVolumes(
+    CsiMounter csiVolumes(
             KubeletDirectory kubelet,
-            Drivers drivers,
-            Attachments attachments,
+            CsiDriversStore drivers,
+            VolumeAttachmentTracker attachments,
             StorageApi api,
-            References references,
+            ConfigSource references,
             TokenCache tokens,
             AgentProperties properties,
-            ObjectProvider<BoundPods> pods) {
-        return new CsiVolumes(
+            ObjectProvider<NodePodSource> pods) {
+        return new CsiMounter(
                 kubelet,
                 drivers,
                 attachments,
                 api,
                 references,
                 tokens,
-                new CsiVolumes.NodeIdentity(properties.nodeName(), FactFinder.boot()),
+                new CsiMounter.NodeIdentity(properties.nodeName(), NodeInfoCollector.boot()),
                 uid -> {
                     var pod = pods.getObject().pod(uid);
-                    return pod != null && !PodFacts.deleted(pod);
+                    return pod != null && !PodAccessors.deleted(pod);
                 });
     }
 
     @Bean
-    DriverRegistration driverRegistration(
-            PluginSockets sockets,
-            Drivers drivers,
-            Attachments attachments,
+    CsiRegistrationHandler driverRegistration(
+            PluginSocketClient sockets,
+            CsiDriversStore drivers,
+            VolumeAttachmentTracker attachments,
             StorageApi api,
-            WatchedNode node) {
-        return new DriverRegistration(
+            InformerNodeSource node) {
+        return new CsiRegistrationHandler(
                 sockets,
                 drivers,
                 attachments,

@@ -1,19 +1,21 @@
 package dev.kaptan.agent.boot;
 
-import dev.kaptan.agent.api.ApiDevices;
-import dev.kaptan.agent.api.BoundPods;
-import dev.kaptan.agent.cdi.CdiDevices;
+import dev.kaptan.agent.api.DeviceApiClient;
+import dev.kaptan.agent.api.NodePodSource;
+import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.agent.boot.config.DeviceProperties;
+import dev.kaptan.agent.cdi.CdiDeviceInjector;
 import dev.kaptan.agent.cdi.CdiSpecs;
-import dev.kaptan.agent.csi.DriverRegistration;
+import dev.kaptan.agent.csi.CsiRegistrationHandler;
 import dev.kaptan.agent.csi.KubeletDirectory;
 import dev.kaptan.agent.device.DeviceApi;
-import dev.kaptan.agent.device.DeviceDrivers;
-import dev.kaptan.agent.device.DriverChoice;
-import dev.kaptan.agent.device.PodDevices;
-import dev.kaptan.agent.device.SliceCleanup;
-import dev.kaptan.agent.node.FactFinder;
-import dev.kaptan.agent.plugin.PluginSockets;
-import dev.kaptan.agent.plugin.PluginWatch;
+import dev.kaptan.agent.device.DraManager;
+import dev.kaptan.agent.device.DraPluginLookup;
+import dev.kaptan.agent.device.DraPluginManager;
+import dev.kaptan.agent.device.ResourceSliceWiper;
+import dev.kaptan.agent.node.NodeInfoCollector;
+import dev.kaptan.agent.plugin.PluginSocketClient;
+import dev.kaptan.agent.plugin.PluginWatcher;
 import dev.kaptan.agent.worker.PodWorkers;
 import dev.kaptan.runtime.ContainerRuntime;
 
@@ -33,47 +35,47 @@ import java.util.concurrent.ExecutorService;
 class PluginConfiguration {
 
     @Bean(destroyMethod = "close")
-    PluginSockets pluginSockets() {
-        return new PluginSockets();
+    PluginSocketClient pluginSockets() {
+        return new PluginSocketClient();
     }
 
     @Bean
     DeviceApi deviceApi(KubernetesClient client, AgentProperties properties) {
-        return new ApiDevices(client, properties.nodeName());
+        return new DeviceApiClient(client, properties.nodeName());
     }
 
     @Bean
-    DeviceDrivers deviceDrivers(PluginSockets sockets, DeviceApi api, InstantSource clock) {
-        return new DeviceDrivers(sockets, new SliceCleanup(api, clock), DeviceDrivers.PATIENCE);
+    DraPluginManager deviceDrivers(PluginSocketClient sockets, DeviceApi api, InstantSource clock) {
+        return new DraPluginManager(sockets, new ResourceSliceWiper(api, clock), DraPluginManager.PATIENCE);
     }
 
     @Bean
-    PodDevices podDevices(
-            DeviceDrivers drivers,
+    DraManager podDevices(
+            DraPluginManager drivers,
             DeviceApi api,
             ContainerRuntime runtime,
             AgentProperties agent,
             DeviceProperties properties) {
-        return new PodDevices(
+        return new DraManager(
                 agent.dataDir().resolve("devices"),
-                agent.simulated() ? DriverChoice.SIMULATED : drivers,
+                agent.simulated() ? DraPluginLookup.SIMULATED : drivers,
                 api,
-                new CdiDevices(
+                new CdiDeviceInjector(
                         new CdiSpecs(properties.specifications()),
                         () -> runtime.info().abilities()),
-                FactFinder.boot());
+                NodeInfoCollector.boot());
     }
 
     @Bean
-    PluginWatch pluginWatch(
+    PluginWatcher pluginWatch(
             KubeletDirectory kubelet,
-            PluginSockets sockets,
-            DriverRegistration storage,
-            DeviceDrivers devices,
+            PluginSocketClient sockets,
+            CsiRegistrationHandler storage,
+            DraPluginManager devices,
             ExecutorService agentThreads,
-            BoundPods pods,
+            NodePodSource pods,
             PodWorkers workers) {
-        return new PluginWatch(
+        return new PluginWatcher(
                 kubelet.registry(),
                 kubelet::onHost,
                 sockets,

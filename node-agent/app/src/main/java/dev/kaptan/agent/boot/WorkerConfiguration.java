@@ -1,61 +1,68 @@
 package dev.kaptan.agent.boot;
 
-import dev.kaptan.agent.action.Actions;
-import dev.kaptan.agent.admission.Admissions;
-import dev.kaptan.agent.api.ApiClaimedVolumes;
-import dev.kaptan.agent.api.ApiRuntimeClasses;
-import dev.kaptan.agent.api.ApiTokens;
-import dev.kaptan.agent.api.BoundPods;
+import dev.kaptan.agent.admission.PredicateAdmitHandler;
+import dev.kaptan.agent.api.ApiPersistentVolumeReader;
+import dev.kaptan.agent.api.ApiRuntimeClassResolver;
 import dev.kaptan.agent.api.NamespaceServices;
+import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.api.StaticPodApi;
-import dev.kaptan.agent.container.AllowedSysctls;
-import dev.kaptan.agent.container.AppArmor;
-import dev.kaptan.agent.container.ContainerSpecs;
-import dev.kaptan.agent.container.SandboxSpecs;
-import dev.kaptan.agent.container.SeccompProfiles;
-import dev.kaptan.agent.csi.CsiVolumes;
-import dev.kaptan.agent.device.PodDevices;
-import dev.kaptan.agent.environment.Environment;
+import dev.kaptan.agent.api.TokenRequestClient;
+import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.agent.boot.config.EvictionProperties;
+import dev.kaptan.agent.boot.metrics.PodWorkerMetrics;
+import dev.kaptan.agent.boot.metrics.VolumeMountMetrics;
+import dev.kaptan.agent.boot.network.HostNetworkServices;
+import dev.kaptan.agent.boot.network.HostPortHandler;
+import dev.kaptan.agent.boot.network.SharedHost;
+import dev.kaptan.agent.container.AppArmorValidator;
+import dev.kaptan.agent.container.ContainerSpecFactory;
+import dev.kaptan.agent.container.SandboxSpecFactory;
+import dev.kaptan.agent.container.SeccompProfileLoader;
+import dev.kaptan.agent.container.SysctlAllowlist;
+import dev.kaptan.agent.csi.CsiMounter;
+import dev.kaptan.agent.device.DraManager;
+import dev.kaptan.agent.environment.EnvironmentResolver;
+import dev.kaptan.agent.eviction.PendingEvictions;
+import dev.kaptan.agent.handler.HandlerRunner;
+import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
-import dev.kaptan.agent.image.PullRecords;
 import dev.kaptan.agent.image.PulledImages;
 import dev.kaptan.agent.node.HostMemory;
-import dev.kaptan.agent.pressure.Evictions;
-import dev.kaptan.agent.probe.Prober;
-import dev.kaptan.agent.reference.RecentReferences;
-import dev.kaptan.agent.reference.References;
-import dev.kaptan.agent.reference.ResourceFields;
-import dev.kaptan.agent.reference.RuntimeClasses;
-import dev.kaptan.agent.resize.AllocationFiles;
-import dev.kaptan.agent.resize.Allocations;
-import dev.kaptan.agent.shutdown.NodeShutdown;
+import dev.kaptan.agent.probe.ProbeManager;
+import dev.kaptan.agent.reference.CachingConfigSource;
+import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ResourceFieldResolver;
+import dev.kaptan.agent.reference.RuntimeClassResolver;
+import dev.kaptan.agent.resize.AllocationCheckpoints;
+import dev.kaptan.agent.resize.AllocationManager;
+import dev.kaptan.agent.shutdown.NodeShutdownManager;
 import dev.kaptan.agent.simulated.SimulatedVolumes;
-import dev.kaptan.agent.spec.Amounts;
+import dev.kaptan.agent.spec.ResourceAmounts;
 import dev.kaptan.agent.volume.ClusterDns;
-import dev.kaptan.agent.volume.ContainerMounts;
-import dev.kaptan.agent.volume.ImageVolumes;
+import dev.kaptan.agent.volume.ContainerMountResolver;
+import dev.kaptan.agent.volume.ImageVolumeStore;
+import dev.kaptan.agent.volume.ManagedPodFiles;
 import dev.kaptan.agent.volume.PodDirectories;
-import dev.kaptan.agent.volume.PodFiles;
-import dev.kaptan.agent.volume.PodVolumes;
-import dev.kaptan.agent.volume.RecursiveReadOnly;
+import dev.kaptan.agent.volume.RecursiveReadOnlyResolver;
 import dev.kaptan.agent.volume.TokenCache;
-import dev.kaptan.agent.worker.ContainerKill;
-import dev.kaptan.agent.worker.ContainerStart;
-import dev.kaptan.agent.worker.Entrance;
-import dev.kaptan.agent.worker.Hooks;
-import dev.kaptan.agent.worker.NodeRoom;
+import dev.kaptan.agent.volume.VolumeManager;
+import dev.kaptan.agent.worker.ContainerKiller;
+import dev.kaptan.agent.worker.ContainerStarter;
+import dev.kaptan.agent.worker.LifecycleHookRunner;
+import dev.kaptan.agent.worker.NodeEvictionState;
+import dev.kaptan.agent.worker.PodActionExecutor;
+import dev.kaptan.agent.worker.PodAdmitHandlers;
 import dev.kaptan.agent.worker.PodEvents;
-import dev.kaptan.agent.worker.PodNetwork;
-import dev.kaptan.agent.worker.PodResizes;
-import dev.kaptan.agent.worker.PodSteps;
+import dev.kaptan.agent.worker.PodNetworkRules;
+import dev.kaptan.agent.worker.PodResizer;
+import dev.kaptan.agent.worker.PodWorkerContext;
 import dev.kaptan.agent.worker.PodWorkers;
-import dev.kaptan.agent.worker.RuntimeView;
-import dev.kaptan.agent.worker.TerminationMessages;
-import dev.kaptan.agent.worker.WakingListener;
-import dev.kaptan.agent.worker.WorkerTools;
-import dev.kaptan.client.cache.Informers;
-import dev.kaptan.client.cache.Resource;
-import dev.kaptan.client.trace.PodTrace;
+import dev.kaptan.agent.worker.ProbeResultListener;
+import dev.kaptan.agent.worker.RuntimePodCache;
+import dev.kaptan.agent.worker.TerminationMessageReader;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.runtime.ContainerRuntime;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -100,10 +107,10 @@ class WorkerConfiguration {
     }
 
     @Bean
-    ResourceFields resourceFields(AgentProperties properties) {
+    ResourceFieldResolver resourceFields(AgentProperties properties) {
         int sharers = properties.nodesOnEngine();
         long millis = Runtime.getRuntime().availableProcessors() * 1000L / sharers;
-        return new ResourceFields(
+        return new ResourceFieldResolver(
                 Map.of(
                         "cpu",
                         new Quantity(Long.toString(millis), "m"),
@@ -113,30 +120,30 @@ class WorkerConfiguration {
 
     @Bean
     TokenCache tokenCache(KubernetesClient client, InstantSource clock) {
-        return new TokenCache(new ApiTokens(client, clock), clock);
+        return new TokenCache(new TokenRequestClient(client, clock), clock);
     }
 
     @Bean
     ImagePuller imagePuller(
             ContainerRuntime runtime,
-            References references,
+            ConfigSource references,
             PulledImages pulled,
             AgentProperties properties,
             InstantSource clock) {
-        var records = new PullRecords(runtime, properties.pullRecords());
+        var records = new ImagePullRecords(runtime, properties.pullRecords());
         return new ImagePuller(runtime, references, pulled, records, clock);
     }
 
     @Bean
-    ImageVolumes imageVolumes(
+    ImageVolumeStore imageVolumes(
             ContainerRuntime runtime,
             ImagePuller images,
             PodDirectories directories,
             AgentProperties properties,
-            RoomProperties room) {
+            EvictionProperties room) {
         var pressure = room.pressure();
         var data = properties.dataDir();
-        return new ImageVolumes(
+        return new ImageVolumeStore(
                 runtime,
                 images,
                 directories,
@@ -145,20 +152,20 @@ class WorkerConfiguration {
     }
 
     @Bean
-    PodVolumes podVolumes(
+    VolumeManager podVolumes(
             PodDirectories directories,
-            References references,
-            ResourceFields resources,
+            ConfigSource references,
+            ResourceFieldResolver resources,
             TokenCache tokens,
-            CsiVolumes drivers,
-            ImageVolumes images,
+            CsiMounter drivers,
+            ImageVolumeStore images,
             KubernetesClient client,
             AgentProperties properties,
             MeterRegistry registry,
             InstantSource clock) {
-        var claims = new ApiClaimedVolumes(client);
-        var recent = new RecentReferences(references, REMEMBERED, clock);
-        return new PodVolumes(
+        var claims = new ApiPersistentVolumeReader(client);
+        var recent = new CachingConfigSource(references, REMEMBERED, clock);
+        return new VolumeManager(
                 directories,
                 references,
                 recent,
@@ -169,23 +176,23 @@ class WorkerConfiguration {
                         : claims,
                 drivers,
                 images,
-                new MeteredMounts(registry));
+                new VolumeMountMetrics(registry));
     }
 
     @Bean
-    TerminationMessages terminationMessages(ContainerRuntime runtime, PodDirectories directories) {
-        return new TerminationMessages(runtime, directories);
+    TerminationMessageReader terminationMessages(ContainerRuntime runtime, PodDirectories directories) {
+        return new TerminationMessageReader(runtime, directories);
     }
 
     @Bean
-    PodFiles podFiles(
+    ManagedPodFiles podFiles(
             PodDirectories directories,
             AgentProperties properties,
-            ObjectProvider<HostServices> services,
+            ObjectProvider<HostNetworkServices> services,
             ObjectProvider<SharedHost> host) {
         var configured = properties.clusterDns();
         var here = configured.isEmpty() ? hostServices(services, host) : null;
-        return new PodFiles(
+        return new ManagedPodFiles(
                 directories,
                 Path.of("/etc"),
                 () ->
@@ -195,8 +202,8 @@ class WorkerConfiguration {
     }
 
     /** This agent's own, or those of another one on the same machine. */
-    private static @Nullable Supplier<HostServices> hostServices(
-            ObjectProvider<HostServices> services, ObjectProvider<SharedHost> host) {
+    private static @Nullable Supplier<HostNetworkServices> hostServices(
+            ObjectProvider<HostNetworkServices> services, ObjectProvider<SharedHost> host) {
         var own = services.getIfAvailable();
         var shared = host.getIfAvailable();
         if (own != null) {
@@ -206,73 +213,73 @@ class WorkerConfiguration {
     }
 
     @Bean
-    Actions actions(ContainerRuntime runtime) {
-        return new Actions(runtime);
+    HandlerRunner actions(ContainerRuntime runtime) {
+        return new HandlerRunner(runtime);
     }
 
     @Bean
-    Hooks hooks(Actions actions, PodEvents events) {
-        return new Hooks(actions, events);
+    LifecycleHookRunner hooks(HandlerRunner actions, PodEvents events) {
+        return new LifecycleHookRunner(actions, events);
     }
 
     @Bean
-    RuntimeClasses runtimeClasses(KubernetesClient client) {
-        return new ApiRuntimeClasses(client);
+    RuntimeClassResolver runtimeClasses(KubernetesClient client) {
+        return new ApiRuntimeClassResolver(client);
     }
 
     @Bean
-    PodSteps podSteps(
-            BoundPods pods,
+    PodActionExecutor podSteps(
+            NodePodSource pods,
             ContainerRuntime runtime,
-            RuntimeView view,
+            RuntimePodCache view,
             PodDirectories directories,
-            PodVolumes volumes,
-            PodFiles files,
-            References references,
+            VolumeManager volumes,
+            ManagedPodFiles files,
+            ConfigSource references,
             ImagePuller images,
-            ImageVolumes imageVolumes,
-            ResourceFields resources,
-            Informers informers,
-            Hooks hooks,
-            PodResizes resizes,
-            PodDevices devices,
+            ImageVolumeStore imageVolumes,
+            ResourceFieldResolver resources,
+            SharedInformers informers,
+            LifecycleHookRunner hooks,
+            PodResizer resizes,
+            DraManager devices,
             PodEvents events,
-            ObjectProvider<HostServices> services,
+            ObjectProvider<HostNetworkServices> services,
             ObjectProvider<SharedHost> host,
             ExecutorService agentThreads,
-            RuntimeClasses classes,
+            RuntimeClassResolver classes,
             AgentProperties properties,
             InstantSource clock) {
         var here = hostServices(services, host);
         if (here != null) {
             informers
-                    .of(Resource.of(Pod.class, "spec.nodeName=" + properties.nodeName()))
+                    .of(WatchedResource.of(Pod.class, "spec.nodeName=" + properties.nodeName()))
                     .handle(
                             new HostPortHandler(
                                     properties.hostPortAddress(),
                                     (uid, ports) -> here.get().hostPorts(uid, ports)));
         }
         var starts =
-                new ContainerStart(
+                new ContainerStarter(
                         runtime,
                         images,
                         imageVolumes,
-                        new Environment(references, resources),
+                        new EnvironmentResolver(references, resources),
                         new NamespaceServices(informers.of(Service.class)),
-                        new ContainerMounts(
+                        new ContainerMountResolver(
                                 volumes,
                                 directories,
                                 files,
-                                new RecursiveReadOnly(runtime::info, classes)),
-                        new ContainerSpecs(
+                                new RecursiveReadOnlyResolver(runtime::info, classes)),
+                        new ContainerSpecFactory(
                                 HostMemory.bytes(),
-                                new SeccompProfiles(properties.dataDir().resolve("seccomp"))),
+                                new SeccompProfileLoader(properties.dataDir().resolve("seccomp"))),
                         devices,
                         hooks,
                         events,
                         properties.address());
-        var kills = new ContainerKill(pods, runtime, hooks, events, agentThreads, clock);
-        return new PodSteps(
+        var kills = new ContainerKiller(pods, runtime, hooks, events, agentThreads, clock);
+        return new PodActionExecutor(
                 runtime,
                 view,
                 volumes,
@@ -282,72 +289,72 @@ class WorkerConfiguration {
                 resizes,
                 devices,
                 events,
-                () -> here == null ? PodNetwork.OPEN : here.get(),
+                () -> here == null ? PodNetworkRules.OPEN : here.get(),
                 properties.address(),
-                new SandboxSpecs(classes, properties.hostPortAddress()),
+                new SandboxSpecFactory(classes, properties.hostPortAddress()),
                 clock);
     }
 
     @Bean
-    Allocations allocations(
-            BoundPods pods, RuntimeView view, PodDirectories directories, WatchedNode node) {
-        return new Allocations(
-                new AllocationFiles(directories::allocation),
+    AllocationManager allocations(
+            NodePodSource pods, RuntimePodCache view, PodDirectories directories, InformerNodeSource node) {
+        return new AllocationManager(
+                new AllocationCheckpoints(directories::allocation),
                 pods::all,
                 view::of,
                 () -> allocatable(node.known()));
     }
 
     @Bean
-    PodResizes podResizes(Allocations allocations, ContainerRuntime runtime, PodEvents events) {
-        return new PodResizes(allocations, runtime, events, HostMemory.bytes());
+    PodResizer podResizes(AllocationManager allocations, ContainerRuntime runtime, PodEvents events) {
+        return new PodResizer(allocations, runtime, events, HostMemory.bytes());
     }
 
     @Bean
-    Entrance entrance(
-            BoundPods pods,
-            RuntimeView view,
-            Allocations allocations,
-            Evictions evictions,
-            NodeRoom room,
-            NodeShutdown shutdown,
-            WatchedNode node,
+    PodAdmitHandlers entrance(
+            NodePodSource pods,
+            RuntimePodCache view,
+            AllocationManager allocations,
+            PendingEvictions evictions,
+            NodeEvictionState room,
+            NodeShutdownManager shutdown,
+            InformerNodeSource node,
             AgentProperties properties) {
-        return new Entrance(
-                new AllowedSysctls(properties.allowedUnsafeSysctls()),
-                new AppArmor(Path.of("/sys/module/apparmor/parameters/enabled")),
+        return new PodAdmitHandlers(
+                new SysctlAllowlist(properties.allowedUnsafeSysctls()),
+                new AppArmorValidator(Path.of("/sys/module/apparmor/parameters/enabled")),
                 room,
                 shutdown::isUnderWay,
-                new Admissions(node, pods::all, view::of, allocations, evictions::add));
+                new PredicateAdmitHandler(node, pods::all, view::of, allocations, evictions::add));
     }
 
-    private static Amounts allocatable(@Nullable Node node) {
+    private static ResourceAmounts allocatable(@Nullable Node node) {
         return node == null || node.getStatus() == null
-                ? Amounts.NONE
-                : Amounts.of(node.getStatus().getAllocatable());
+                ? ResourceAmounts.NONE
+                : ResourceAmounts.of(node.getStatus().getAllocatable());
     }
 
     @Bean(destroyMethod = "close")
     PodWorkers podWorkers(
-            BoundPods pods,
-            RuntimeView view,
-            PodSteps steps,
-            Actions actions,
-            TerminationMessages messages,
+            NodePodSource pods,
+            RuntimePodCache view,
+            PodActionExecutor steps,
+            HandlerRunner actions,
+            TerminationMessageReader messages,
             PodEvents events,
             StaticPodApi api,
             AgentProperties properties,
             InstantSource clock,
-            PodResizes resizes,
-            NodeRoom room,
-            Entrance entrance,
-            ObjectProvider<PodTrace> trace,
+            PodResizer resizes,
+            NodeEvictionState room,
+            PodAdmitHandlers entrance,
+            ObjectProvider<PodTracer> trace,
             MeterRegistry registry,
             ExecutorService agentThreads) {
-        var wakes = new WakingListener(events);
-        var prober = new Prober(actions, wakes, agentThreads, clock);
+        var wakes = new ProbeResultListener(events);
+        var prober = new ProbeManager(actions, wakes, agentThreads, clock);
         var tools =
-                new WorkerTools(
+                new PodWorkerContext(
                         pods,
                         view,
                         steps,
@@ -358,8 +365,8 @@ class WorkerConfiguration {
                         entrance,
                         resizes,
                         room,
-                        MeteredPods.of(trace.getIfAvailable(() -> PodTrace.OFF), registry),
-                        MeteredPods.starts(registry)::record,
+                        PodWorkerMetrics.of(trace.getIfAvailable(() -> PodTracer.OFF), registry),
+                        PodWorkerMetrics.starts(registry)::record,
                         properties.address(),
                         clock);
         var workers = new PodWorkers(tools, agentThreads);

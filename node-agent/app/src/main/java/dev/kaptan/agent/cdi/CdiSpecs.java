@@ -1,6 +1,6 @@
 package dev.kaptan.agent.cdi;
 
-import dev.kaptan.agent.reference.ConfigException;
+import dev.kaptan.agent.reference.PodConfigException;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 
@@ -34,38 +34,37 @@ public final class CdiSpecs {
         this.directories = List.copyOf(directories).reversed();
     }
 
-    private record Found(Path file, JsonNode spec, JsonNode device) {}
+    private record DeviceMatch(Path file, JsonNode spec, JsonNode device) {}
 
     /**
      * What a device changes in a container: its own part, and that of its whole specification.
-     *
-     * @throws ConfigException where it is unknown, or in two files of one directory
+     * @throws PodConfigException where it is unknown, or in two files of one directory
      */
-    List<ContainerEdits> edits(String name) {
+    List<CdiContainerEdits> edits(String name) {
         for (var directory : directories) {
             var found = find(directory, name);
             if (found.size() > 1) {
-                throw ConfigException.of(
+                throw PodConfigException.of(
                         "conflicting CDI device %s: %s and %s have it"
                                 .formatted(name, found.get(0).file(), found.get(1).file()));
             }
             if (!found.isEmpty()) {
                 var one = found.getFirst();
                 return List.of(
-                        ContainerEdits.of(name, one.device().path("containerEdits")),
-                        ContainerEdits.of(name, one.spec().path("containerEdits")));
+                        CdiContainerEdits.of(name, one.device().path("containerEdits")),
+                        CdiContainerEdits.of(name, one.spec().path("containerEdits")));
             }
         }
-        throw ConfigException.of("unresolvable CDI devices " + name);
+        throw PodConfigException.of("unresolvable CDI devices " + name);
     }
 
-    private static List<Found> find(Path directory, String name) {
-        var all = new ArrayList<Found>();
+    private static List<DeviceMatch> find(Path directory, String name) {
+        var all = new ArrayList<DeviceMatch>();
         for (var file : files(directory)) {
             var spec = read(file);
             for (var device : spec.path("devices")) {
                 if (name.equals(spec.path("kind").asString("") + "=" + name(device))) {
-                    all.add(new Found(file, spec, device));
+                    all.add(new DeviceMatch(file, spec, device));
                 }
             }
         }

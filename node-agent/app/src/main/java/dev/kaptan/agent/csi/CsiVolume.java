@@ -1,6 +1,6 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.client.volume.CsiNames;
+import dev.kaptan.client.volume.CsiVolumeNames;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -74,7 +74,7 @@ public record CsiVolume(
                 pod,
                 volume.getName(),
                 source.getDriver(),
-                CsiNames.inlineHandle(pod.getMetadata().getUid(), volume.getName()),
+                CsiVolumeNames.inlineHandle(pod.getMetadata().getUid(), volume.getName()),
                 true,
                 false,
                 Boolean.TRUE.equals(source.getReadOnly()),

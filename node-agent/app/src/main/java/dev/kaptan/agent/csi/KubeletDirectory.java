@@ -1,6 +1,6 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.runtime.host.Mounts;
+import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.service.Sha256;
 
 import java.io.IOException;
@@ -69,7 +69,7 @@ public final class KubeletDirectory {
      * @throws IOException where the agent may not mount
      */
     public void share() throws IOException {
-        var failure = Mounts.share(root);
+        var failure = HostMounts.share(root);
         if (failure != null) {
             throw new IOException(
                     "mounts below %s cannot be shared with containers: %s"
@@ -88,9 +88,9 @@ public final class KubeletDirectory {
     }
 
     /** Where a driver stages a volume for all Pods of the node. */
-    VolumePlace staged(String driver, String handle) {
+    CsiVolumeDirectory staged(String driver, String handle) {
         var place = "plugins/kubernetes.io/csi/" + named(driver) + "/" + Sha256.hex(handle);
-        return new VolumePlace(root.resolve(place), "globalmount");
+        return new CsiVolumeDirectory(root.resolve(place), "globalmount");
     }
 
     /**
@@ -98,8 +98,8 @@ public final class KubeletDirectory {
      *
      * @param name of the PersistentVolume, or of the Pod's volume
      */
-    VolumePlace published(String podUid, String name) {
-        return new VolumePlace(
+    CsiVolumeDirectory published(String podUid, String name) {
+        return new CsiVolumeDirectory(
                 root.resolve("pods").resolve(named(podUid)).resolve(PUBLISHED).resolve(named(name)),
                 "mount");
     }
@@ -112,8 +112,8 @@ public final class KubeletDirectory {
     }
 
     /** The places of a Pod that something was or should be published at. */
-    List<VolumePlace> publishedOf(String podUid) throws IOException {
-        var places = new ArrayList<VolumePlace>();
+    List<CsiVolumeDirectory> publishedOf(String podUid) throws IOException {
+        var places = new ArrayList<CsiVolumeDirectory>();
         for (var name : children(root.resolve("pods").resolve(named(podUid)).resolve(PUBLISHED))) {
             places.add(published(podUid, name));
         }
@@ -121,8 +121,8 @@ public final class KubeletDirectory {
     }
 
     /** Those of all Pods. */
-    List<VolumePlace> published() throws IOException {
-        var places = new ArrayList<VolumePlace>();
+    List<CsiVolumeDirectory> published() throws IOException {
+        var places = new ArrayList<CsiVolumeDirectory>();
         for (var uid : children(root.resolve("pods"))) {
             if (NAME.matcher(uid).matches()) {
                 places.addAll(publishedOf(uid));
@@ -132,7 +132,7 @@ public final class KubeletDirectory {
     }
 
     /** Removes what is empty above a place that was removed. */
-    void removeEmptyParents(VolumePlace place) throws IOException {
+    void removeEmptyParents(CsiVolumeDirectory place) throws IOException {
         var pods = root.resolve("pods");
         for (var each = place.directory().getParent();
                 each != null && !each.equals(pods);

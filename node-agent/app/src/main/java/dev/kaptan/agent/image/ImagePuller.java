@@ -1,10 +1,10 @@
 package dev.kaptan.agent.image;
 
-import dev.kaptan.agent.reference.References;
+import dev.kaptan.agent.reference.ConfigSource;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Image;
-import dev.kaptan.runtime.RuntimeFailure;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -22,27 +22,27 @@ public final class ImagePuller {
     private static final String PULL_FAILED = "ErrImagePull";
 
     private final ContainerRuntime runtime;
-    private final PullSecrets secrets;
+    private final ImagePullKeyring secrets;
     private final PulledImages pulled;
-    private final PullRecords records;
+    private final ImagePullRecords records;
     private final InstantSource clock;
 
     public ImagePuller(
             ContainerRuntime runtime,
-            References references,
+            ConfigSource references,
             PulledImages pulled,
-            PullRecords records,
+            ImagePullRecords records,
             InstantSource clock) {
         this.pulled = pulled;
         this.records = records;
         this.runtime = runtime;
-        this.secrets = new PullSecrets(references);
+        this.secrets = new ImagePullKeyring(references);
         this.clock = clock;
     }
 
     /**
      * @param events told of {@code Pulling} and {@code Pulled}: reason and message
-     * @throws ImageException with the waiting reason, if there is no image
+     * @throws ImagePullException with the waiting reason, if there is no image
      */
     public Image ensure(Pod pod, PodContainer container, BiConsumer<String, String> events) {
         return ensure(pod, container.image(), container.spec().getImagePullPolicy(), events);
@@ -60,7 +60,7 @@ public final class ImagePuller {
             BiConsumer<String, String> events) {
         var name = new ImageName(reference);
         if (!name.isValid()) {
-            throw ImageException.of(
+            throw ImagePullException.of(
                     "InvalidImageName",
                     "Failed to apply default image tag \"%s\": couldn't parse image name: invalid reference format"
                             .formatted(name.text()));
@@ -74,7 +74,7 @@ public final class ImagePuller {
             return present;
         }
         if (policy.equals("Never")) {
-            throw ImageException.of(
+            throw ImagePullException.of(
                     "ErrImageNeverPull",
                     "Container image \"%s\" is not present with pull policy of Never"
                             .formatted(name.text()));
@@ -104,12 +104,12 @@ public final class ImagePuller {
                     "Successfully pulled image \"%s\" in %s. Image size: %d bytes."
                             .formatted(name.text(), text(took), image.sizeBytes()));
             return image;
-        } catch (RuntimeFailure failure) {
+        } catch (ContainerRuntimeException failure) {
             var reason =
-                    failure.kind() == RuntimeFailure.Kind.INVALID_IMAGE_NAME
+                    failure.kind() == ContainerRuntimeException.Kind.INVALID_IMAGE_NAME
                             ? "InvalidImageName"
                             : PULL_FAILED;
-            throw ImageException.of(reason, String.valueOf(failure.getMessage()));
+            throw ImagePullException.of(reason, String.valueOf(failure.getMessage()));
         }
     }
 
@@ -123,15 +123,15 @@ public final class ImagePuller {
         for (var credential : keyring) {
             try {
                 return records.pull(name, credential, before);
-            } catch (RuntimeFailure failure) {
-                if (failure.kind() == RuntimeFailure.Kind.INVALID_IMAGE_NAME
-                        || failure.kind() == RuntimeFailure.Kind.ENGINE_UNAVAILABLE) {
+            } catch (ContainerRuntimeException failure) {
+                if (failure.kind() == ContainerRuntimeException.Kind.INVALID_IMAGE_NAME
+                        || failure.kind() == ContainerRuntimeException.Kind.ENGINE_UNAVAILABLE) {
                     throw failure;
                 }
                 failures.add(String.valueOf(failure.getMessage()));
             }
         }
-        throw ImageException.of(PULL_FAILED, String.join("; ", failures));
+        throw ImagePullException.of(PULL_FAILED, String.join("; ", failures));
     }
 
     private static String text(Duration took) {

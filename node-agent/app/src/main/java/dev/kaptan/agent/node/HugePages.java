@@ -1,6 +1,6 @@
 package dev.kaptan.agent.node;
 
-import dev.kaptan.agent.spec.QuantityText;
+import dev.kaptan.agent.spec.QuantityFormatter;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ record HugePages(Path folder) {
                 if (name.matches()) {
                     long page = Long.parseLong(name.group(1)) * 1024;
                     var pages = Files.readString(size.resolve("nr_hugepages")).strip();
-                    found.put(RESOURCE + QuantityText.binary(page), page * Long.parseLong(pages));
+                    found.put(RESOURCE + QuantityFormatter.binary(page), page * Long.parseLong(pages));
                 }
             }
             return found;

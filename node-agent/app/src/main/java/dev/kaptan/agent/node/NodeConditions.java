@@ -1,6 +1,6 @@
 package dev.kaptan.agent.node;
 
-import dev.kaptan.agent.pressure.Signal.Condition;
+import dev.kaptan.agent.eviction.EvictionSignal.PressureCondition;
 
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
@@ -23,7 +23,7 @@ final class NodeConditions {
 
     private NodeConditions() {}
 
-    static List<NodeCondition> of(NodeFacts facts, List<NodeCondition> before, Instant now) {
+    static List<NodeCondition> of(ObservedNode facts, List<NodeCondition> before, Instant now) {
         var conditions = new ArrayList<NodeCondition>();
         before.stream().filter(c -> !OWNED.contains(c.getType())).forEach(conditions::add);
         conditions.add(memory(facts));
@@ -37,8 +37,8 @@ final class NodeConditions {
         return conditions;
     }
 
-    private static NodeCondition memory(NodeFacts facts) {
-        return facts.pressures().contains(Condition.MEMORY_PRESSURE)
+    private static NodeCondition memory(ObservedNode facts) {
+        return facts.pressures().contains(PressureCondition.MEMORY_PRESSURE)
                 ? condition(
                         "MemoryPressure",
                         true,
@@ -51,8 +51,8 @@ final class NodeConditions {
                         "kubelet has sufficient memory available");
     }
 
-    private static NodeCondition disk(NodeFacts facts) {
-        return facts.pressures().contains(Condition.DISK_PRESSURE)
+    private static NodeCondition disk(ObservedNode facts) {
+        return facts.pressures().contains(PressureCondition.DISK_PRESSURE)
                 ? condition(
                         "DiskPressure", true, "KubeletHasDiskPressure", "kubelet has disk pressure")
                 : condition(
@@ -62,8 +62,8 @@ final class NodeConditions {
                         "kubelet has no disk pressure");
     }
 
-    private static NodeCondition processes(NodeFacts facts) {
-        return facts.pressures().contains(Condition.PID_PRESSURE)
+    private static NodeCondition processes(ObservedNode facts) {
+        return facts.pressures().contains(PressureCondition.PID_PRESSURE)
                 ? condition(
                         "PIDPressure",
                         true,
@@ -76,7 +76,7 @@ final class NodeConditions {
                         "kubelet has sufficient PID available");
     }
 
-    private static NodeCondition ready(NodeFacts facts) {
+    private static NodeCondition ready(ObservedNode facts) {
         return facts.failure() == null
                 ? condition("Ready", true, "KubeletReady", "kubelet is posting ready status")
                 : condition("Ready", false, "KubeletNotReady", facts.failure());

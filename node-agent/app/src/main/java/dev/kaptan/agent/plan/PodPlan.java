@@ -9,10 +9,10 @@ import java.util.List;
  * @param held containers that wait for their back-off to pass
  * @param again when to plan again if nothing changes before; {@link Instant#MAX} for never
  */
-public record PodPlan(List<Step> steps, List<Held> held, Instant again) {
+public record PodPlan(List<PodAction> steps, List<BackedOffContainer> held, Instant again) {
 
     /** A container that would be started, were it not for its back-off. */
-    public record Held(String container, BackOff backOff, Instant until) {}
+    public record BackedOffContainer(String container, RestartBackoff backOff, Instant until) {}
 
     public static final PodPlan NOTHING = new PodPlan(List.of(), List.of(), Instant.MAX);
 
@@ -21,7 +21,7 @@ public record PodPlan(List<Step> steps, List<Held> held, Instant again) {
         held = List.copyOf(held);
     }
 
-    static PodPlan of(List<Step> steps) {
+    static PodPlan of(List<PodAction> steps) {
         return new PodPlan(steps, List.of(), Instant.MAX);
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.plugin;
 
-import dev.kaptan.agent.action.RpcError;
+import dev.kaptan.agent.handler.GrpcErrorFormatter;
 
 import io.grpc.Status;
 
@@ -18,7 +18,7 @@ public final class DriverException extends IOException {
     }
 
     public static DriverException of(Status status) {
-        return new DriverException(status.getCode(), RpcError.text(status));
+        return new DriverException(status.getCode(), GrpcErrorFormatter.text(status));
     }
 
     /** What stands in the way without having been said by a driver. */

@@ -14,10 +14,10 @@ public interface PluginHandler {
      * @throws IOException saying why it is none for this node
      * @throws RuntimeException where the API refuses what it says
      */
-    Registered register(Announcement announced) throws IOException;
+    PluginRegistration register(PluginDescriptor announced) throws IOException;
 
     /** A plug-in that was taken in. */
-    interface Registered {
+    interface PluginRegistration {
 
         /** Forgets the plug-in, which is gone. Called again until it does not fail. */
         void forget() throws IOException;

@@ -11,10 +11,10 @@ import java.time.Instant;
 public interface TokenSource {
 
     /** A token and until when it is good. */
-    record Token(String value, Instant issuedAt, Instant expiresAt) {}
+    record ServiceAccountToken(String value, Instant issuedAt, Instant expiresAt) {}
 
     /**
      * @param audience null for that of the API server
      */
-    Token request(Pod pod, @Nullable String audience, long seconds);
+    ServiceAccountToken request(Pod pod, @Nullable String audience, long seconds);
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.simulated;
 
-import dev.kaptan.client.simulation.PodOutcome;
+import dev.kaptan.client.simulation.SimulatedPodOutcome;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -18,21 +18,19 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * A Pod as a simulated node sees it: asks nothing of images, network or host, and each container's
- * command is the text of the {@link PodOutcome} that it shall have. ConfigMaps, Secrets and claims
- * stay, so that a Pod waits for those that are missing. Pure.
+ * A Pod as a simulated node sees it: asks nothing of images, network or host, and each container's command is the text of the {@link SimulatedPodOutcome} that it shall have. ConfigMaps, Secrets and claims stay, so that a Pod waits for those that are missing. Pure.
  */
 public final class SimulatedPod {
 
     private static final String ALWAYS = "Always";
-    private static final String NEVER_READY = PodOutcome.NEVER_READY.text();
+    private static final String NEVER_READY = SimulatedPodOutcome.NEVER_READY.text();
 
     private SimulatedPod() {}
 
     /** The Pod that the agent works with in place of the API's. */
     public static Pod of(Pod pod) {
         var spec = pod.getSpec();
-        var outcome = PodOutcome.wanted(pod);
+        var outcome = SimulatedPodOutcome.wanted(pod);
         return new PodBuilder(pod)
                 .editSpec()
                 .withInitContainers(
@@ -50,8 +48,8 @@ public final class SimulatedPod {
         return with(
                 container,
                 (ALWAYS.equals(container.getRestartPolicy())
-                                ? PodOutcome.READY
-                                : PodOutcome.SUCCEEDS)
+                                ? SimulatedPodOutcome.READY
+                                : SimulatedPodOutcome.SUCCEEDS)
                         .text());
     }
 

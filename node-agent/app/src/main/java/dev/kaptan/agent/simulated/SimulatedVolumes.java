@@ -1,6 +1,6 @@
 package dev.kaptan.agent.simulated;
 
-import dev.kaptan.agent.reference.ClaimedVolumes;
+import dev.kaptan.agent.reference.PersistentVolumeReader;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
@@ -15,7 +15,7 @@ import java.nio.file.Path;
  *
  * @param directory where they lie
  */
-public record SimulatedVolumes(ClaimedVolumes real, Path directory) implements ClaimedVolumes {
+public record SimulatedVolumes(PersistentVolumeReader real, Path directory) implements PersistentVolumeReader {
 
     @Override
     public @Nullable PersistentVolumeClaim claim(String namespace, String name) {

@@ -13,7 +13,9 @@ public final class ContainerLabels {
             "io.kubernetes.container.terminationMessagePolicy";
     public static final String GRACE_SECONDS = "io.kubernetes.pod.terminationGracePeriod";
 
-    /** CPU and memory that it was created with: a {@link ContainerSize}. */
+    /**
+     * CPU and memory that it was created with: a {@link ResizableResources}.
+     */
     public static final String SIZE = "dev.kaptan.container.size";
 
     /** How often all containers of its Pod had begun anew before it was made; absent for never. */

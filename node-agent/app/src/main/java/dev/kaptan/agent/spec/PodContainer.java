@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /** A container as the Pod asks for it, and the part it plays there. */
-public record PodContainer(Container spec, Role role, RestartPolicy restartPolicy) {
+public record PodContainer(Container spec, ContainerRole role, RestartPolicy restartPolicy) {
     private static final String RESTART_ALL = "RestartAllContainers";
 
     /** A sidecar is an init container that is restarted always (KEP-753). */
-    public enum Role {
+    public enum ContainerRole {
         INIT,
         SIDECAR,
         MAIN,
@@ -102,14 +102,14 @@ public record PodContainer(Container spec, Role role, RestartPolicy restartPolic
         return pod.getSpec().getInitContainers().stream()
                 .map(spec ->
                         "Always".equals(spec.getRestartPolicy())
-                                ? new PodContainer(spec, Role.SIDECAR, RestartPolicy.ALWAYS)
-                                : new PodContainer(spec, Role.INIT, initPolicy(podPolicy, spec)))
+                                ? new PodContainer(spec, ContainerRole.SIDECAR, RestartPolicy.ALWAYS)
+                                : new PodContainer(spec, ContainerRole.INIT, initPolicy(podPolicy, spec)))
                 .toList();
     }
 
     public static List<PodContainer> mains(Pod pod) {
         return pod.getSpec().getContainers().stream()
-                .map(spec -> new PodContainer(spec, Role.MAIN, mainPolicy(pod, spec)))
+                .map(spec -> new PodContainer(spec, ContainerRole.MAIN, mainPolicy(pod, spec)))
                 .toList();
     }
 
@@ -123,7 +123,7 @@ public record PodContainer(Container spec, Role role, RestartPolicy restartPolic
     public static List<PodContainer> ephemerals(Pod pod) {
         return pod.getSpec().getEphemeralContainers().stream()
                 .map(spec ->
-                        new PodContainer(asContainer(spec), Role.EPHEMERAL, RestartPolicy.NEVER))
+                        new PodContainer(asContainer(spec), ContainerRole.EPHEMERAL, RestartPolicy.NEVER))
                 .toList();
     }
 

@@ -17,13 +17,13 @@ public final class PodRequests {
 
     private PodRequests() {}
 
-    public static Amounts of(Pod pod) {
+    public static ResourceAmounts of(Pod pod) {
         var spec = pod.getSpec();
-        var sidecars = Amounts.NONE;
-        var starting = Amounts.NONE;
+        var sidecars = ResourceAmounts.NONE;
+        var starting = ResourceAmounts.NONE;
         for (var init : PodContainer.inits(pod)) {
             var own = of(init);
-            if (init.role() == PodContainer.Role.SIDECAR) {
+            if (init.role() == PodContainer.ContainerRole.SIDECAR) {
                 sidecars = sidecars.plus(own);
                 starting = starting.max(sidecars);
             } else {
@@ -34,20 +34,20 @@ public final class PodRequests {
         for (var main : PodContainer.mains(pod)) {
             running = running.plus(of(main));
         }
-        var overhead = spec.getOverhead() == null ? Amounts.NONE : Amounts.of(spec.getOverhead());
+        var overhead = spec.getOverhead() == null ? ResourceAmounts.NONE : ResourceAmounts.of(spec.getOverhead());
         return ofWholePod(running.max(starting), spec.getResources()).plus(overhead);
     }
 
     /** A container without a request asks for its limit. */
-    public static Amounts of(PodContainer container) {
-        return Amounts.of(stated(container.spec().getResources()));
+    public static ResourceAmounts of(PodContainer container) {
+        return ResourceAmounts.of(stated(container.spec().getResources()));
     }
 
     /** Requests of the Pod as a whole replace the sums of its containers (KEP-2837). */
-    private static Amounts ofWholePod(Amounts summed, @Nullable ResourceRequirements ofPod) {
+    private static ResourceAmounts ofWholePod(ResourceAmounts summed, @Nullable ResourceRequirements ofPod) {
         var stated = stated(ofPod);
-        var whole = Amounts.of(stated);
-        return new Amounts(
+        var whole = ResourceAmounts.of(stated);
+        return new ResourceAmounts(
                 stated.containsKey("cpu") ? whole.cpuMillis() : summed.cpuMillis(),
                 stated.containsKey("memory") ? whole.memoryBytes() : summed.memoryBytes(),
                 summed.diskBytes(),

@@ -1,8 +1,8 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.agent.reference.ConfigException;
+import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.runtime.host.Mounts;
+import dev.kaptan.runtime.host.HostMounts;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -24,20 +24,19 @@ final class HugePageMount {
 
     /**
      * Mounts one unless it is mounted.
-     *
      * @param medium {@code HugePages}, or that with a size behind it, as in {@code HugePages-2Mi}
      * @param sizeBytes null for as many pages as there are
-     * @throws ConfigException if the Pod does not request pages of one such size
+     * @throws PodConfigException if the Pod does not request pages of one such size
      * @throws IOException if the host does not mount it
      */
     static void mount(Pod pod, String medium, @Nullable Long sizeBytes, Path directory)
             throws IOException {
-        if (Mounts.has(directory)) {
+        if (HostMounts.has(directory)) {
             return;
         }
         var options = "pagesize=" + pageSize(pod, medium);
         var failure =
-                Mounts.mount(
+                HostMounts.mount(
                         "-t",
                         "hugetlbfs",
                         "-o",
@@ -61,12 +60,12 @@ final class HugePageMount {
                         .distinct()
                         .toList();
         if (sizes.isEmpty()) {
-            throw ConfigException.of(
+            throw PodConfigException.of(
                     "medium %s: hugePages storage requested, but there is no resource request for huge pages"
                             .formatted(medium));
         }
         if (sizes.size() > 1) {
-            throw ConfigException.of(
+            throw PodConfigException.of(
                     "medium: %s can't be used if container requests multiple huge page sizes"
                             .formatted(medium));
         }

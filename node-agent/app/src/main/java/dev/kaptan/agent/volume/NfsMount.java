@@ -1,7 +1,7 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.agent.reference.ConfigException;
-import dev.kaptan.runtime.host.Mounts;
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.runtime.host.HostMounts;
 
 import io.fabric8.kubernetes.api.model.NFSVolumeSource;
 
@@ -23,7 +23,7 @@ record NfsMount(String server, String path, List<String> options) {
 
     NfsMount {
         if (server.startsWith("-")) { // mount would take it for one of its options
-            throw ConfigException.of("'" + server + "' is no NFS server");
+            throw PodConfigException.of("'" + server + "' is no NFS server");
         }
         options = List.copyOf(options);
     }
@@ -42,7 +42,7 @@ record NfsMount(String server, String path, List<String> options) {
     }
 
     void mount(Path target, List<Path> helpers) throws IOException {
-        if (Mounts.has(target)) {
+        if (HostMounts.has(target)) {
             return;
         }
         if (helpers.stream().noneMatch(Files::exists)) {
@@ -50,7 +50,7 @@ record NfsMount(String server, String path, List<String> options) {
                     "this node cannot mount NFS: install nfs-common (Debian, Ubuntu) or nfs-utils");
         }
         Files.createDirectories(target);
-        var failure = Mounts.mount(arguments(target).toArray(String[]::new));
+        var failure = HostMounts.mount(arguments(target).toArray(String[]::new));
         if (failure != null) {
             throw new IOException("mount failed: " + failure);
         }

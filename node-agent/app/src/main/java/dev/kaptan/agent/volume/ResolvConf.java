@@ -1,6 +1,6 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.agent.spec.PodFacts;
+import dev.kaptan.agent.spec.PodAccessors;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
@@ -40,7 +40,7 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
         boolean ofNode =
                 policy.equals("Default")
                         || cluster.servers().isEmpty()
-                        || PodFacts.hostNetwork(pod) && !policy.equals("ClusterFirstWithHostNet");
+                        || PodAccessors.hostNetwork(pod) && !policy.equals("ClusterFirstWithHostNet");
         if (policy.equals("None")) {
             return new ResolvConf(List.of(), List.of(), List.of());
         }

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.runtime.host.Mounts;
+import dev.kaptan.runtime.host.HostMounts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +20,10 @@ final class Tmpfs {
      */
     static @Nullable String mount(Path directory, @Nullable Long sizeBytes) throws IOException {
         Files.createDirectories(directory);
-        if (Mounts.has(directory)) {
+        if (HostMounts.has(directory)) {
             return null;
         }
         var options = sizeBytes == null ? "rw" : "size=" + sizeBytes;
-        return Mounts.mount("-t", "tmpfs", "-o", options, "tmpfs", directory.toString());
+        return HostMounts.mount("-t", "tmpfs", "-o", options, "tmpfs", directory.toString());
     }
 }

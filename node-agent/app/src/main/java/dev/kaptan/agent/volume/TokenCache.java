@@ -15,11 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class TokenCache implements TokenSource {
     private static final Duration OLDEST = Duration.ofHours(24);
 
-    private record Key(String uid, @Nullable String audience, long seconds) {}
+    private record TokenKey(String uid, @Nullable String audience, long seconds) {}
 
     private final TokenSource source;
     private final InstantSource clock;
-    private final Map<Key, Token> tokens = new ConcurrentHashMap<>();
+    private final Map<TokenKey, ServiceAccountToken> tokens = new ConcurrentHashMap<>();
 
     public TokenCache(TokenSource source, InstantSource clock) {
         this.source = source;
@@ -27,8 +27,8 @@ public final class TokenCache implements TokenSource {
     }
 
     @Override
-    public Token request(Pod pod, @Nullable String audience, long seconds) {
-        var key = new Key(pod.getMetadata().getUid(), audience, seconds);
+    public ServiceAccountToken request(Pod pod, @Nullable String audience, long seconds) {
+        var key = new TokenKey(pod.getMetadata().getUid(), audience, seconds);
         var token = tokens.get(key);
         if (token == null || isOld(token)) {
             token = source.request(pod, audience, seconds);
@@ -41,7 +41,7 @@ public final class TokenCache implements TokenSource {
         tokens.keySet().removeIf(key -> key.uid().equals(uid));
     }
 
-    private boolean isOld(Token token) {
+    private boolean isOld(ServiceAccountToken token) {
         var age = Duration.between(token.issuedAt(), clock.instant());
         var life = Duration.between(token.issuedAt(), token.expiresAt());
         return age.compareTo(OLDEST) > 0

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.agent.reference.ConfigException;
+import dev.kaptan.agent.reference.PodConfigException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +34,12 @@ record VolumeFile(String path, byte[] content, int mode, @Nullable Long owner) {
 
     /**
      * Counts the bytes of a volume: it can name the same object any number of times.
-     *
-     * @throws ConfigException where they are too many
+     * @throws PodConfigException where they are too many
      */
     static long added(long bytes, List<VolumeFile> files) {
         long sum = bytes + files.stream().mapToLong(file -> file.content().length).sum();
         if (sum > MOST) {
-            throw ConfigException.of("its files have more than %d bytes".formatted(MOST));
+            throw PodConfigException.of("its files have more than %d bytes".formatted(MOST));
         }
         return sum;
     }

@@ -22,14 +22,13 @@ interface VolumePlugin {
 
     /**
      * Makes what is missing of the volume and updates what the API changed. Idempotent.
-     *
      * @throws IOException saying what the host refused
-     * @throws dev.kaptan.agent.reference.ConfigException saying what is wrong with the volume
+     * @throws dev.kaptan.agent.reference.PodConfigException saying what is wrong with the volume
      */
-    void prepare(VolumeSetup setup) throws IOException;
+    void prepare(VolumeSetupContext setup) throws IOException;
 
     /** As {@link #prepare}, now and then, for a Pod that runs. */
-    default void refresh(VolumeSetup setup) throws IOException {
+    default void refresh(VolumeSetupContext setup) throws IOException {
         prepare(setup);
     }
 
@@ -55,7 +54,7 @@ interface VolumePlugin {
     }
 
     /** Versions of the ConfigMaps and Secrets that it shows; "" for one that is not there. */
-    default List<String> sourceVersions(VolumeSources sources, Volume volume) {
+    default List<String> sourceVersions(ConfigFileSources sources, Volume volume) {
         return List.of();
     }
 }

@@ -1,15 +1,15 @@
 package dev.kaptan.agent.worker;
 
-import dev.kaptan.agent.admission.Admission;
+import dev.kaptan.agent.admission.PodAdmitResult;
 import dev.kaptan.agent.plan.ObservedPod;
+import dev.kaptan.agent.plan.PodAction;
+import dev.kaptan.agent.plan.PodActionPlanner;
 import dev.kaptan.agent.plan.PodPlan;
-import dev.kaptan.agent.plan.PodPlanner;
-import dev.kaptan.agent.plan.PodView;
-import dev.kaptan.agent.plan.Step;
-import dev.kaptan.agent.spec.PodFacts;
-import dev.kaptan.agent.status.PodStatuses;
-import dev.kaptan.agent.status.StatusInput;
-import dev.kaptan.client.meta.Times;
+import dev.kaptan.agent.plan.PodSnapshot;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.status.PodStatusGenerator;
+import dev.kaptan.agent.status.PodStatusInput;
+import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.trace.TracedPod;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -57,8 +57,8 @@ final class PodWorker implements Runnable {
     private static final Duration SETTLED = Duration.ofHours(1);
 
     private final String uid;
-    private final WorkerTools tools;
-    private final PodMemory memory = new PodMemory();
+    private final PodWorkerContext tools;
+    private final PodWorkerState memory = new PodWorkerState();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition woken = lock.newCondition();
     private final Instant firstSeen;
@@ -70,7 +70,7 @@ final class PodWorker implements Runnable {
     /** The Pod as it was last seen, if it runs and its volumes follow the API. */
     private @Nullable Pod followed;
 
-    PodWorker(String uid, WorkerTools tools) {
+    PodWorker(String uid, PodWorkerContext tools) {
         this.uid = uid;
         this.tools = tools;
         this.firstSeen = tools.clock().instant();
@@ -172,7 +172,7 @@ final class PodWorker implements Runnable {
 
     private Instant lookAfterOrphan() {
         tools.prober().stop(uid);
-        for (var step : PodPlanner.planOrphan(tools.runtime().of(uid))) {
+        for (var step : PodActionPlanner.planOrphan(tools.runtime().of(uid))) {
             tools.steps().carryOutOrphan(uid, step);
         }
         tools.runtime().relist();
@@ -185,24 +185,24 @@ final class PodWorker implements Runnable {
     }
 
     private Instant lookAfter(Pod pod) {
-        if (PodFacts.deleted(pod) || PodFacts.terminal(pod)) {
+        if (PodAccessors.deleted(pod) || PodAccessors.terminal(pod)) {
             return runOn(pod);
         }
         return switch (tools.entrance().ask(pod)) {
-            case Admission.Admitted() -> runOn(pod);
-            case Admission.Later() -> tools.clock().instant().plus(ADMISSION_RETRY);
-            case Admission.Refused refused -> refuse(pod, refused);
+            case PodAdmitResult.Admitted() -> runOn(pod);
+            case PodAdmitResult.Deferred() -> tools.clock().instant().plus(ADMISSION_RETRY);
+            case PodAdmitResult.Rejected refused -> refuse(pod, refused);
         };
     }
 
     private Instant runOn(Pod pod) {
         var view = view(pod);
         tools.resizes().conclude(view, memory);
-        var plan = PodPlanner.plan(view);
+        var plan = PodActionPlanner.plan(view);
         report(pod, view, plan);
         announceHeld(pod, plan);
         if (plan.steps().isEmpty()) {
-            boolean ended = PodFacts.terminal(pod) && view.observed().running().isEmpty();
+            boolean ended = PodAccessors.terminal(pod) && view.observed().running().isEmpty();
             if (ended) {
                 tools.steps().release(pod);
             }
@@ -218,15 +218,15 @@ final class PodWorker implements Runnable {
 
     private TracedPod traced(Pod pod) {
         var metadata = pod.getMetadata();
-        var created = Times.parse(metadata.getCreationTimestamp());
+        var created = ApiTimestamps.parse(metadata.getCreationTimestamp());
         boolean settled =
                 created != null && created.isBefore(tools.clock().instant().minus(SETTLED));
         return new TracedPod(metadata.getNamespace(), metadata.getName(), uid, settled);
     }
 
-    private Instant carryOut(Pod pod, PodView view, PodPlan plan) {
+    private Instant carryOut(Pod pod, PodSnapshot view, PodPlan plan) {
         for (var step : plan.steps()) {
-            if (step instanceof Step.DeleteObject) {
+            if (step instanceof PodAction.DeletePodObject) {
                 return delete(pod);
             }
             tools.steps().carryOut(view.pod(), step, memory);
@@ -235,17 +235,17 @@ final class PodWorker implements Runnable {
         return tools.clock().instant();
     }
 
-    private Instant refuse(Pod pod, Admission.Refused refused) {
+    private Instant refuse(Pod pod, PodAdmitResult.Rejected refused) {
         var reason = refused.reason();
         var why = refused.message();
         tools.events().warning(pod, null, reason, why);
-        memory.wrote(tools.api().updateStatus(pod, PodStatuses.refused(pod, reason, why)));
+        memory.wrote(tools.api().updateStatus(pod, PodStatusGenerator.refused(pod, reason, why)));
         // The status of a static Pod without a mirror is not written yet.
         return tools.clock().instant().plus(memory.hasWritten() ? Duration.ZERO : LAST_RETRY);
     }
 
     /** Room may come from Pods that end, or that need less themselves. */
-    private Instant refusedResizeAgain(PodView view) {
+    private Instant refusedResizeAgain(PodSnapshot view) {
         return "Deferred".equals(view.resizing().refusal())
                 ? tools.clock().instant().plus(RESIZE_RETRY)
                 : Instant.MAX;
@@ -254,7 +254,7 @@ final class PodWorker implements Runnable {
     /** A waiting container is announced once for each wait. */
     private void announceHeld(Pod pod, PodPlan plan) {
         var texts = new HashMap<String, String>();
-        plan.held().forEach(held -> texts.put(BackOffText.of(pod, held, memory), held.container()));
+        plan.held().forEach(held -> texts.put(BackOffEventMessage.of(pod, held, memory), held.container()));
         texts.remove("");
         for (var text : memory.newlyAnnounced(Set.copyOf(texts.keySet()))) {
             tools.events().warning(pod, texts.get(text), "BackOff", text);
@@ -262,7 +262,7 @@ final class PodWorker implements Runnable {
     }
 
     /** Volumes from the API follow it while the Pod runs; returns when they are due again. */
-    private Instant refreshVolumes(Pod pod, PodView view) {
+    private Instant refreshVolumes(Pod pod, PodSnapshot view) {
         if (view.observed().running().isEmpty() || !tools.steps().volumesFollowApi(pod)) {
             return Instant.MAX;
         }
@@ -299,12 +299,12 @@ final class PodWorker implements Runnable {
         return Instant.MAX;
     }
 
-    private PodView view(Pod pod) {
+    private PodSnapshot view(Pod pod) {
         var observed = tools.runtime().of(uid);
         memory.remember(tools.messages().of(observed, memory.messages()));
         probe(pod, observed);
         var sized = tools.resizes().settle(pod, observed, memory);
-        return new PodView(
+        return new PodSnapshot(
                 sized,
                 observed,
                 memory.backOffs(),
@@ -316,7 +316,7 @@ final class PodWorker implements Runnable {
     }
 
     private void probe(Pod pod, ObservedPod observed) {
-        if (PodFacts.deleted(pod)) {
+        if (PodAccessors.deleted(pod)) {
             tools.prober().stop(uid);
             return;
         }
@@ -325,14 +325,14 @@ final class PodWorker implements Runnable {
         tools.prober().follow(pod, observed, ip == null ? tools.hostIp() : ip);
     }
 
-    private void report(Pod pod, PodView view, PodPlan plan) {
+    private void report(Pod pod, PodSnapshot view, PodPlan plan) {
         var status =
-                PodStatuses.of(
-                        new StatusInput(view, plan.held(), memory.messages(), tools.hostIp()));
-        if (PodStatuses.isTerminal(status) && view.observed().running().isEmpty()) {
+                PodStatusGenerator.of(
+                        new PodStatusInput(view, plan.held(), memory.messages(), tools.hostIp()));
+        if (PodStatusGenerator.isTerminal(status) && view.observed().running().isEmpty()) {
             tools.steps().releaseDevices(pod); // others may get them once the Pod has ended
         }
-        if (PodStatuses.differs(pod.getStatus(), status)) {
+        if (PodStatusGenerator.differs(pod.getStatus(), status)) {
             memory.wrote(tools.api().updateStatus(pod, status));
             noteStart(pod, status);
         }

@@ -7,12 +7,12 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** The workers of all Pods of the node: one virtual thread for each. */
 public final class PodWorkers implements AutoCloseable {
-    private final WorkerTools tools;
+    private final PodWorkerContext tools;
     private final ExecutorService threads;
     private final Map<String, PodWorker> workers = new HashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
 
-    public PodWorkers(WorkerTools tools, ExecutorService threads) {
+    public PodWorkers(PodWorkerContext tools, ExecutorService threads) {
         this.tools = tools;
         this.threads = threads;
     }

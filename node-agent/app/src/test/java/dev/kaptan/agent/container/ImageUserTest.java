@@ -1,13 +1,13 @@
 package dev.kaptan.agent.container;
 
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.SecurityContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.agent.reference.ConfigException;
-import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.testing.Pods;
-import dev.kaptan.runtime.Image;
-import dev.kaptan.runtime.SecurityContext;
 
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
@@ -26,11 +26,11 @@ class ImageUserTest {
             new PodSecurityContextBuilder().withRunAsNonRoot(true).build();
 
     private static SecurityContext merged(String user, PodSecurityContext context) {
-        var pod = Pods.pod("Always", Pods.container("app"));
+        var pod = TestPods.pod("Always", TestPods.container("app"));
         pod.getSpec().setSecurityContext(context);
         var image = new Image("sha256:1", List.of("app:1"), List.of(), 1, user, null);
-        var profiles = new SeccompProfiles(Path.of("seccomp"));
-        return new ContainerSecurity(pod, PodContainer.mains(pod).getFirst(), image, profiles)
+        var profiles = new SeccompProfileLoader(Path.of("seccomp"));
+        return new SecurityContextMerger(pod, PodContainer.mains(pod).getFirst(), image, profiles)
                 .merge();
     }
 
@@ -51,7 +51,7 @@ class ImageUserTest {
     })
     void runAsNonRootRejectsWhatIsNotAnOrdinaryUid(String user, String message) {
         assertThatThrownBy(() -> merged(user, NON_ROOT))
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(PodConfigException.class)
                 .hasMessageContaining(message);
     }
 

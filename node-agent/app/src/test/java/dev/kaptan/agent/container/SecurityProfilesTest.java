@@ -1,13 +1,13 @@
 package dev.kaptan.agent.container;
 
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.SecurityContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.agent.reference.ConfigException;
-import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.testing.Pods;
-import dev.kaptan.runtime.Image;
-import dev.kaptan.runtime.SecurityContext;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -27,12 +27,12 @@ class SecurityProfilesTest {
     private SecurityContext merged(Pod pod) {
         var image = new Image("sha256:1", List.of("busybox:1.36"), List.of(), 1, null, null);
         var container = PodContainer.mains(pod).getFirst();
-        var profiles = new SeccompProfiles(directory.resolve("seccomp"));
-        return new ContainerSecurity(pod, container, image, profiles).merge();
+        var profiles = new SeccompProfileLoader(directory.resolve("seccomp"));
+        return new SecurityContextMerger(pod, container, image, profiles).merge();
     }
 
     private static Pod withSeccomp(String profile) {
-        return new PodBuilder(Pods.pod("Always", Pods.container("app")))
+        return new PodBuilder(TestPods.pod("Always", TestPods.container("app")))
                 .editSpec()
                 .withNewSecurityContext()
                 .withNewSeccompProfile(profile, "Localhost")
@@ -42,7 +42,7 @@ class SecurityProfilesTest {
     }
 
     private static Pod withAppArmor(String ofPod, String ofContainer) {
-        return new PodBuilder(Pods.pod("Always", Pods.container("app")))
+        return new PodBuilder(TestPods.pod("Always", TestPods.container("app")))
                 .editSpec()
                 .withNewSecurityContext()
                 .withNewAppArmorProfile(null, ofPod)
@@ -68,7 +68,7 @@ class SecurityProfilesTest {
     @Test
     void saysWhichFileIsMissing() {
         assertThatThrownBy(() -> merged(withSeccomp("none.json")))
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(PodConfigException.class)
                 .hasMessage(
                         "cannot load seccomp profile \"%s\": no such file or directory"
                                 .formatted(directory.resolve("seccomp/none.json")));
@@ -80,7 +80,7 @@ class SecurityProfilesTest {
         Files.writeString(directory.resolve("secret"), "key");
         for (var name : List.of("../secret", "/etc/passwd", "")) {
             assertThatThrownBy(() -> merged(withSeccomp(name)))
-                    .isInstanceOf(ConfigException.class)
+                    .isInstanceOf(PodConfigException.class)
                     .hasMessageNotContaining("key");
         }
     }
@@ -97,12 +97,12 @@ class SecurityProfilesTest {
     @Test
     void refusesProfilesOnlyWhereTheKernelHasNoAppArmor() throws IOException {
         var state = directory.resolve("enabled");
-        var host = new AppArmor(state);
+        var host = new AppArmorValidator(state);
         var confined = withAppArmor("Unconfined", "Localhost");
         assertThat(host.refusal(confined))
                 .isEqualTo("Cannot enforce AppArmor: AppArmor is not enabled on the host");
         assertThat(host.refusal(withAppArmor("RuntimeDefault", "Unconfined"))).isNull();
-        assertThat(host.refusal(Pods.pod("Always", Pods.container("app")))).isNull();
+        assertThat(host.refusal(TestPods.pod("Always", TestPods.container("app")))).isNull();
         Files.writeString(state, "Y\n");
         assertThat(host.refusal(confined)).isNull();
     }

@@ -1,14 +1,14 @@
 package dev.kaptan.agent.environment;
 
+import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.PodAddresses;
+import dev.kaptan.agent.reference.ResourceFieldResolver;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.testing.UpstreamTable;
+import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.agent.reference.PodAddresses;
-import dev.kaptan.agent.reference.References;
-import dev.kaptan.agent.reference.ResourceFields;
-import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.testing.UpstreamTable;
-import dev.kaptan.agent.testing.UpstreamTable.Row;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 class UpstreamEnvironmentTest {
 
-    private record Objects(Row row) implements References {
+    private record RowConfigSource(UpstreamCase row) implements ConfigSource {
 
         @SuppressWarnings("unchecked") // a list of objects
         private <T> Stream<T> list(String field, Class<T> type) {
@@ -72,18 +72,18 @@ class UpstreamEnvironmentTest {
         }
     }
 
-    static Stream<Row> environments() {
+    static Stream<UpstreamCase> environments() {
         return UpstreamTable.rows("kubelet-env.json", Set.of());
     }
 
     @ParameterizedTest
     @MethodSource
-    void environments(Row row) {
+    void environments(UpstreamCase row) {
         var pod = row.pod();
         pod.getSpec().setNodeName("n");
-        var objects = new Objects(row);
-        var environment = new Environment(objects, new ResourceFields(Map.of()));
-        var services = ServiceVariables.of(pod, objects.services());
+        var objects = new RowConfigSource(row);
+        var environment = new EnvironmentResolver(objects, new ResourceFieldResolver(Map.of()));
+        var services = ServiceEnvVars.of(pod, objects.services());
         var container = PodContainer.mains(pod).getFirst();
         var addresses = new PodAddresses("192.0.2.1", "10.0.0.5");
         if (row.answers().get("error") instanceof String error) {

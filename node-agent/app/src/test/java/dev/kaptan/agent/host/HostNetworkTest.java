@@ -1,26 +1,26 @@
 package dev.kaptan.agent.host;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
-import dev.kaptan.agent.testing.Pods;
-import dev.kaptan.agent.testing.TestApi;
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Informers;
-import dev.kaptan.client.cache.SkipReport;
+import dev.kaptan.agent.testing.TestApiServer;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
-import dev.kaptan.client.work.Controllers;
-import dev.kaptan.network.complaint.Complaints;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.network.event.WarningEvents;
 import dev.kaptan.network.ingress.IngressProxy;
-import dev.kaptan.network.machine.MachineRoutes;
-import dev.kaptan.network.policy.NetworkPolicies;
-import dev.kaptan.network.proxy.Claim;
+import dev.kaptan.network.policy.NetworkPolicyRuleSource;
 import dev.kaptan.network.proxy.HostAccess;
 import dev.kaptan.network.proxy.ProxySettings;
+import dev.kaptan.network.proxy.RuleClaim;
 import dev.kaptan.network.proxy.RuleSource;
 import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.network.route.PodRouteController;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Node;
@@ -64,14 +64,14 @@ class HostNetworkTest {
     private static final Node OTHER = node("other", "198.18.1.0/24", "192.0.2.2");
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final Controllers controllers = new Controllers(meters, InstantSource.system(), "test");
-    private final Host host = new Host();
-    private TestApi api;
-    private Informers informers;
+    private final ControllerFactory controllers = new ControllerFactory(meters, InstantSource.system(), "test");
+    private final RecordingHost host = new RecordingHost();
+    private TestApiServer api;
+    private SharedInformers informers;
     private ServiceProxy proxy;
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
-    private static final class Host implements HostAccess {
+    private static final class RecordingHost implements HostAccess {
         private final List<String> programs = new CopyOnWriteArrayList<>();
         private final List<String> scripts = new CopyOnWriteArrayList<>();
         private volatile boolean obeys = true;
@@ -94,8 +94,8 @@ class HostNetworkTest {
 
     @BeforeEach
     void start() {
-        api = new TestApi();
-        informers = new Informers(api.client, SkipReport.toLog());
+        api = new TestApiServer();
+        informers = new SharedInformers(api.client, SkippedObjectListener.toLog());
         var settings =
                 new ProxySettings(
                         "test", "198.18.0.0/16", "10.96.0.0/16", null, Set.of("n"), null, true);
@@ -108,7 +108,7 @@ class HostNetworkTest {
                         controllers,
                         RuleSource.NONE,
                         () -> "",
-                        new Complaints(
+                        new WarningEvents(
                                 (object, reason, message) ->
                                         refused.add(
                                                 object.getMetadata().getName() + ": " + message),
@@ -281,8 +281,8 @@ class HostNetworkTest {
         }
     }
 
-    private MachineRoutes routes(EventRecorder events) {
-        return new MachineRoutes(
+    private PodRouteController routes(EventRecorder events) {
+        return new PodRouteController(
                 host, "test", "198.18.0.0/16", Set.of("n"), informers, controllers, events);
     }
 
@@ -344,7 +344,7 @@ class HostNetworkTest {
     @Test
     void theRulesOfTheLastPolicyGoWheneverItsEndIsNoticed() throws Exception {
         var policies =
-                new NetworkPolicies(
+                new NetworkPolicyRuleSource(
                         informers,
                         () -> informers,
                         new ProxySettings(
@@ -357,12 +357,12 @@ class HostNetworkTest {
                                 true),
                         (_, _, _) -> {},
                         InstantSource.system());
-        Map<String, List<Claim>> claims = new ConcurrentHashMap<>();
+        Map<String, List<RuleClaim>> claims = new ConcurrentHashMap<>();
         informers
                 .of(NetworkPolicy.class)
-                .handle(Handler.onAny(policy -> claims.putAll(policies.changes())));
+                .handle(InformerEventHandler.onAny(policy -> claims.putAll(policies.changes())));
         policies.start(() -> {});
-        api.create(Pods.bound("p", "busybox:1.36"));
+        api.create(TestPods.bound("p", "busybox:1.36"));
         api.report(
                 new PodBuilder(api.pod("p"))
                         .editStatus()
@@ -387,7 +387,7 @@ class HostNetworkTest {
         Eventually.isTrue(PATIENCE, () -> !hasRules(policies, claims));
     }
 
-    private static boolean hasRules(NetworkPolicies policies, Map<String, List<Claim>> claims) {
+    private static boolean hasRules(NetworkPolicyRuleSource policies, Map<String, List<RuleClaim>> claims) {
         if (policies.ready()) {
             claims.putAll(policies.changes());
         }

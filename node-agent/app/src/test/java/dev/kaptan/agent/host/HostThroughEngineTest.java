@@ -1,17 +1,17 @@
 package dev.kaptan.agent.host;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.TestApi;
+import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.ExecResult;
 import dev.kaptan.runtime.builtin.BuiltInImage;
-import dev.kaptan.runtime.memory.Behaviour;
+import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
-import dev.kaptan.runtime.memory.Script;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,12 +30,12 @@ import java.util.concurrent.ConcurrentHashMap;
 class HostThroughEngineTest {
 
     /** A host without any of the programs that change its network. */
-    private static final class Bare implements Script {
+    private static final class HostWithoutNetworkTools implements ContainerScript {
         private final Set<String> words = ConcurrentHashMap.newKeySet();
 
         @Override
-        public Behaviour behaviour(ContainerSpec spec) {
-            return Behaviour.runsForever();
+        public SimulatedBehavior behaviour(ContainerSpec spec) {
+            return SimulatedBehavior.runsForever();
         }
 
         @Override
@@ -49,11 +49,11 @@ class HostThroughEngineTest {
     @Test
     void leavesNoContainerBehindWhereTheHostCannotBeChanged(@TempDir Path directory)
             throws Exception {
-        var host = new Bare();
+        var host = new HostWithoutNetworkTools();
         var runtime =
                 new InMemoryContainerRuntime(Clock.systemUTC(), host)
                         .withImage(BuiltInImage.PAUSE.reference());
-        try (var api = new TestApi();
+        try (var api = new TestApiServer();
                 var agent =
                         AgentUnderTest.start(
                                 api,

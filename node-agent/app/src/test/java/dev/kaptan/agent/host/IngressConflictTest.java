@@ -1,13 +1,13 @@
 package dev.kaptan.agent.host;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
-import dev.kaptan.agent.testing.TestApi;
+import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
-import dev.kaptan.runtime.memory.Script;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -30,8 +30,8 @@ class IngressConflictTest {
 
     @Test
     void theNewerIngressGetsAWarning(@TempDir Path directory) throws Exception {
-        var runtime = new InMemoryContainerRuntime(Clock.systemUTC(), Script.runningForever());
-        try (var api = new TestApi()) {
+        var runtime = new InMemoryContainerRuntime(Clock.systemUTC(), ContainerScript.runningForever());
+        try (var api = new TestApiServer()) {
             api.create(
                     new IngressClassBuilder()
                             .withNewMetadata()
@@ -63,7 +63,7 @@ class IngressConflictTest {
         }
     }
 
-    private static List<Event> conflicts(TestApi api) {
+    private static List<Event> conflicts(TestApiServer api) {
         return api.client
                 .v1()
                 .events()
@@ -73,7 +73,7 @@ class IngressConflictTest {
                 .getItems();
     }
 
-    private static void claimHost(TestApi api, String namespace) {
+    private static void claimHost(TestApiServer api, String namespace) {
         api.create(
                 new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build());
         api.create(

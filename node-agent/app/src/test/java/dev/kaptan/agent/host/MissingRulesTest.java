@@ -1,22 +1,22 @@
 package dev.kaptan.agent.host;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.agent.node.NetworkRulesCondition;
-import dev.kaptan.agent.node.NodeReporter;
+import dev.kaptan.agent.node.NodeStatusReporter;
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.Eventually;
-import dev.kaptan.agent.testing.Pods;
-import dev.kaptan.agent.testing.TestApi;
+import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.ExecResult;
 import dev.kaptan.runtime.builtin.BuiltInImage;
-import dev.kaptan.runtime.memory.Behaviour;
+import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
-import dev.kaptan.runtime.memory.Script;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -57,12 +57,12 @@ class MissingRulesTest {
             contexts: [{name: test, context: {cluster: test, user: test}}]
             """;
 
-    private static final class Host implements Script {
+    private static final class FakeHostScript implements ContainerScript {
         private volatile boolean hasNft;
 
         @Override
-        public Behaviour behaviour(ContainerSpec spec) {
-            return Behaviour.runsForever();
+        public SimulatedBehavior behaviour(ContainerSpec spec) {
+            return SimulatedBehavior.runsForever();
         }
 
         @Override
@@ -75,7 +75,7 @@ class MissingRulesTest {
 
     @TempDir private Path directory;
 
-    private final Host host = new Host();
+    private final FakeHostScript host = new FakeHostScript();
     private final InMemoryContainerRuntime runtime =
             new InMemoryContainerRuntime(Clock.systemUTC(), host)
                     .withImage(BuiltInImage.PAUSE.reference());
@@ -83,7 +83,7 @@ class MissingRulesTest {
     /**
      * @param podServer where the rules get the cluster's Pods from
      */
-    private AgentUnderTest start(TestApi api, String podServer) throws Exception {
+    private AgentUnderTest start(TestApiServer api, String podServer) throws Exception {
         var kubeconfig =
                 Files.writeString(directory.resolve("kubeconfig"), KUBECONFIG.formatted(podServer));
         return AgentUnderTest.start(
@@ -98,7 +98,7 @@ class MissingRulesTest {
 
     @Test
     void theNodeReportsItAndHoldsBackIsolatedPodsUntilRulesWork() throws Exception {
-        try (var api = new TestApi();
+        try (var api = new TestApiServer();
                 var agent = start(api, api.server.url())) {
             AgentUnderTest.giveAddresses(api);
             createPolicy(api, agent);
@@ -112,7 +112,7 @@ class MissingRulesTest {
 
             host.hasNft = true;
             Eventually.isTrue(TIMEOUT, () -> isRunning(api, "isolated"));
-            agent.bean(NodeReporter.class).wake();
+            agent.bean(NodeStatusReporter.class).wake();
             Eventually.isTrue(TIMEOUT, () -> condition(api) == null);
         }
     }
@@ -121,7 +121,7 @@ class MissingRulesTest {
     @Test
     void aPodWaitsForTheRulesOfTheFirstPolicy() throws Exception {
         host.hasNft = true;
-        try (var api = new TestApi();
+        try (var api = new TestApiServer();
                 var agent = start(api, "http://127.0.0.1:1")) {
             AgentUnderTest.giveAddresses(api);
             Eventually.isTrue(TIMEOUT, () -> condition(api) == null);
@@ -130,14 +130,14 @@ class MissingRulesTest {
         }
     }
 
-    private static void createPolicy(TestApi api, AgentUnderTest agent)
+    private static void createPolicy(TestApiServer api, AgentUnderTest agent)
             throws InterruptedException {
         api.create(POLICY);
-        var cache = agent.bean(Informers.class).of(NetworkPolicy.class).store();
+        var cache = agent.bean(SharedInformers.class).of(NetworkPolicy.class).store();
         Eventually.isTrue(TIMEOUT, () -> cache.size() == 1);
     }
 
-    private void assertIsolatedPodIsHeldBack(TestApi api) throws InterruptedException {
+    private void assertIsolatedPodIsHeldBack(TestApiServer api) throws InterruptedException {
         api.create(labelled("isolated", "true"));
         Eventually.isTrue(
                 TIMEOUT,
@@ -148,16 +148,16 @@ class MissingRulesTest {
     }
 
     private static Pod labelled(String name, String isolated) {
-        var pod = Pods.bound(name, "app:1");
+        var pod = TestPods.bound(name, "app:1");
         pod.getMetadata().setLabels(Map.of("isolated", isolated));
         return pod;
     }
 
-    private static boolean isRunning(TestApi api, String pod) {
+    private static boolean isRunning(TestApiServer api, String pod) {
         return "Running".equals(api.pod(pod).getStatus().getPhase());
     }
 
-    private static String condition(TestApi api) {
+    private static String condition(TestApiServer api) {
         return NetworkRulesCondition.message(api.node().getStatus().getConditions());
     }
 }

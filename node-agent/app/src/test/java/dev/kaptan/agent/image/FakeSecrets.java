@@ -1,7 +1,7 @@
 package dev.kaptan.agent.image;
 
-import dev.kaptan.agent.reference.References;
-import dev.kaptan.agent.testing.Pods;
+import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.testing.TestPods;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Image pull Secrets by name. */
-final class FakeSecrets implements References {
+final class FakeSecrets implements ConfigSource {
     static final String TYPE = "kubernetes.io/dockerconfigjson";
 
     private final Map<String, Secret> secrets = new HashMap<>();
 
     static Pod podWith(String... secrets) {
-        var pod = Pods.pod("Always", Pods.container("a"));
+        var pod = TestPods.pod("Always", TestPods.container("a"));
         pod.getSpec()
                 .setImagePullSecrets(Stream.of(secrets).map(LocalObjectReference::new).toList());
         return pod;

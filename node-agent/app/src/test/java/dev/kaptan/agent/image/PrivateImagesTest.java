@@ -1,13 +1,13 @@
 package dev.kaptan.agent.image;
 
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.RegistryCredentials;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.runtime.ContainerRuntime;
-import dev.kaptan.runtime.Image;
-import dev.kaptan.runtime.RegistryCredentials;
-import dev.kaptan.runtime.RuntimeFailure;
-import dev.kaptan.runtime.RuntimeFailure.Kind;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class PrivateImagesTest {
         var password = credentials == null ? "anonymous" : credentials.password();
         attempts.add(password);
         if (!accepted.contains(password)) {
-            throw RuntimeFailure.of(Kind.IMAGE_PULL, "unauthorized");
+            throw ContainerRuntimeException.of(Kind.IMAGE_PULL, "unauthorized");
         }
         present = PULLED;
         beforePullReturns.run();
@@ -77,7 +77,7 @@ class PrivateImagesTest {
 
     private void ensure(String reference, String policy, String... names) {
         var pulled = new PulledImages(directory.resolve("pulled-images"));
-        var records = new PullRecords(runtime, directory);
+        var records = new ImagePullRecords(runtime, directory);
         var image =
                 new ImagePuller(runtime, secrets, pulled, records, InstantSource.system())
                         .ensure(
@@ -93,7 +93,7 @@ class PrivateImagesTest {
                 .hasMessage("unauthorized");
         assertThatThrownBy(() -> ensure(reference, "Never", names))
                 .isInstanceOfSatisfying(
-                        ImageException.class,
+                        ImagePullException.class,
                         e -> assertThat(e.reason()).isEqualTo("ErrImageNeverPull"));
     }
 

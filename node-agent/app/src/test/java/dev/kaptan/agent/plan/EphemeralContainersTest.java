@@ -1,11 +1,11 @@
 package dev.kaptan.agent.plan;
 
-import static dev.kaptan.agent.testing.Pods.container;
-import static dev.kaptan.agent.testing.Pods.pod;
+import dev.kaptan.agent.testing.FakePodRuntime;
+import static dev.kaptan.agent.testing.TestPods.container;
+import static dev.kaptan.agent.testing.TestPods.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.testing.World;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -27,27 +27,27 @@ class EphemeralContainersTest {
                     .endSpec()
                     .build();
 
-    private static List<Step> steps(World world) {
-        return PodPlanner.plan(world.view()).steps();
+    private static List<PodAction> steps(FakePodRuntime world) {
+        return PodActionPlanner.plan(world.view()).steps();
     }
 
     @Test
     void joinsAPodThatRunsOnce() {
-        var world = new World(POD).sandbox(0, true).running("a", 0);
+        var world = new FakePodRuntime(POD).sandbox(0, true).running("a", 0);
         assertThat(steps(world))
-                .containsExactly(new Step.PrepareVolumes(), new Step.Start("debug", 0));
+                .containsExactly(new PodAction.PrepareVolumes(), new PodAction.StartContainer("debug", 0));
         world.exited("debug", 0, 1);
         assertThat(steps(world)).isEmpty();
     }
 
     @Test
     void waitsForTheSandbox() {
-        assertThat(steps(new World(POD))).doesNotContain(new Step.Start("debug", 0));
+        assertThat(steps(new FakePodRuntime(POD))).doesNotContain(new PodAction.StartContainer("debug", 0));
     }
 
     @Test
     void keepsNoPodAlive() {
-        var world = new World(POD).sandbox(0, true).exited("a", 0, 0).running("debug", 0);
-        assertThat(steps(world)).anyMatch(Step.Kill.class::isInstance);
+        var world = new FakePodRuntime(POD).sandbox(0, true).exited("a", 0, 0).running("debug", 0);
+        assertThat(steps(world)).anyMatch(PodAction.KillContainers.class::isInstance);
     }
 }

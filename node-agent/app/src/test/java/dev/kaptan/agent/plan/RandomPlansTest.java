@@ -1,10 +1,10 @@
 package dev.kaptan.agent.plan;
 
+import dev.kaptan.agent.spec.ResizableResources;
+import dev.kaptan.agent.testing.FakePodRuntime;
+import dev.kaptan.agent.testing.TestPods;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.spec.ContainerSize;
-import dev.kaptan.agent.testing.Pods;
-import dev.kaptan.agent.testing.World;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -22,8 +22,8 @@ import java.util.SplittableRandom;
 class RandomPlansTest {
     private static final int STATES = 5_000;
 
-    private static World world(SplittableRandom random) {
-        var world = new World(pod(random));
+    private static FakePodRuntime world(SplittableRandom random) {
+        var world = new FakePodRuntime(pod(random));
         int sandboxes = random.nextInt(3);
         for (int i = 0; i < sandboxes; i++) {
             world.sandbox(i, random.nextInt(4) > 0 && i == sandboxes - 1);
@@ -35,7 +35,7 @@ class RandomPlansTest {
         return world;
     }
 
-    private static void runs(World world, String name, SplittableRandom random) {
+    private static void runs(FakePodRuntime world, String name, SplittableRandom random) {
         int runs = world.sandboxes.isEmpty() ? 0 : random.nextInt(4);
         for (int attempt = 0; attempt < runs; attempt++) {
             boolean newest = attempt == runs - 1;
@@ -45,7 +45,7 @@ class RandomPlansTest {
                     if (random.nextInt(3) == 0) {
                         world.sizes.put(
                                 world.containers.getLast().id(),
-                                ContainerSize.parse("requests.cpu=" + random.nextInt(1, 4)));
+                                ResizableResources.parse("requests.cpu=" + random.nextInt(1, 4)));
                     }
                 }
                 case 1 -> world.created(name, attempt);
@@ -55,9 +55,9 @@ class RandomPlansTest {
         if (random.nextInt(4) == 0) {
             world.backOffs.put(
                     name,
-                    new BackOff(
+                    new RestartBackoff(
                             Duration.ofSeconds(10L << random.nextInt(5)),
-                            World.NOW.minusSeconds(random.nextInt(100))));
+                            FakePodRuntime.NOW.minusSeconds(random.nextInt(100))));
         }
     }
 
@@ -75,16 +75,16 @@ class RandomPlansTest {
         var policy = List.of("Always", "OnFailure", "Never").get(random.nextInt(3));
         var mains = new Container[1 + random.nextInt(3)];
         for (int i = 0; i < mains.length; i++) {
-            mains[i] = sized(Pods.container("m" + i), random);
+            mains[i] = sized(TestPods.container("m" + i), random);
         }
         var inits = new Container[random.nextInt(3)];
         for (int i = 0; i < inits.length; i++) {
-            inits[i] = random.nextBoolean() ? Pods.container("i" + i) : Pods.sidecar("i" + i);
+            inits[i] = random.nextBoolean() ? TestPods.container("i" + i) : TestPods.sidecar("i" + i);
         }
-        var pod = Pods.withInits(Pods.pod(policy, mains), inits);
+        var pod = TestPods.withInits(TestPods.pod(policy, mains), inits);
         return switch (random.nextInt(6)) {
-            case 0 -> Pods.deleted(pod, random.nextInt(30));
-            case 1 -> Pods.withPhase(pod, random.nextBoolean() ? "Succeeded" : "Failed");
+            case 0 -> TestPods.deleted(pod, random.nextInt(30));
+            case 1 -> TestPods.withPhase(pod, random.nextBoolean() ? "Succeeded" : "Failed");
             default -> pod;
         };
     }
@@ -95,11 +95,11 @@ class RandomPlansTest {
             var world = world(new SplittableRandom(seed));
             // A sidecar that has started lets what follows it start: a plan for each of them.
             for (int round = 0; round < 4; round++) {
-                PodPlanner.plan(world.view()).steps().forEach(world::carryOut);
+                PodActionPlanner.plan(world.view()).steps().forEach(world::carryOut);
             }
-            var left = PodPlanner.plan(world.view()).steps();
+            var left = PodActionPlanner.plan(world.view()).steps();
             if (world.objectDeleted) {
-                assertThat(left).as("seed %d", seed).containsExactly(new Step.DeleteObject());
+                assertThat(left).as("seed %d", seed).containsExactly(new PodAction.DeletePodObject());
             } else {
                 assertThat(left).as("seed %d", seed).isEmpty();
             }
@@ -110,8 +110,8 @@ class RandomPlansTest {
     void nothingOfAPodThatEndedOrWasDeletedIsEverStarted() {
         for (long seed = 0; seed < STATES; seed++) {
             var world = world(new SplittableRandom(seed));
-            if (!(world.view().lifetime() instanceof PodLifetime.Runs)) {
-                PodPlanner.plan(world.view()).steps().forEach(world::carryOut);
+            if (!(world.view().lifetime() instanceof PodLifecycleState.Active)) {
+                PodActionPlanner.plan(world.view()).steps().forEach(world::carryOut);
                 assertThat(world.started).as("seed %d", seed).isEmpty();
                 assertThat(world.view().observed().runsAnything()).as("seed %d", seed).isFalse();
             }
@@ -123,7 +123,7 @@ class RandomPlansTest {
         for (long seed = 0; seed < STATES; seed++) {
             var world = world(new SplittableRandom(seed));
             for (int round = 0; round < 4; round++) {
-                PodPlanner.plan(world.view()).steps().forEach(world::carryOut);
+                PodActionPlanner.plan(world.view()).steps().forEach(world::carryOut);
                 var running =
                         world.view().observed().running().stream().map(c -> c.name()).toList();
                 assertThat(running).as("seed %d", seed).doesNotHaveDuplicates();
@@ -134,9 +134,9 @@ class RandomPlansTest {
     @Test
     void noMainContainerRunsBeforeAllInitContainersHaveSucceeded() {
         for (long seed = 0; seed < STATES; seed++) {
-            var world = new World(pod(new SplittableRandom(seed)));
+            var world = new FakePodRuntime(pod(new SplittableRandom(seed)));
             for (int round = 0; round < 4; round++) {
-                PodPlanner.plan(world.view()).steps().forEach(world::carryOut);
+                PodActionPlanner.plan(world.view()).steps().forEach(world::carryOut);
             }
             boolean waits =
                     world.pod.getSpec().getInitContainers().stream()

@@ -1,10 +1,10 @@
 package dev.kaptan.agent.plan;
 
+import dev.kaptan.agent.spec.ResizableResources;
+import dev.kaptan.agent.testing.FakePodRuntime;
+import dev.kaptan.agent.testing.TestPods;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.spec.ContainerSize;
-import dev.kaptan.agent.testing.Pods;
-import dev.kaptan.agent.testing.World;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ResizePlansTest {
 
     private static Container container(String name, String memory) {
-        return new ContainerBuilder(Pods.container(name))
+        return new ContainerBuilder(TestPods.container(name))
                 .withNewResources()
                 .addToLimits("memory", new Quantity(memory))
                 .endResources()
@@ -25,16 +25,16 @@ class ResizePlansTest {
                 .build();
     }
 
-    private static World running(Container... containers) {
-        var world = new World(Pods.pod("Always", containers)).sandbox(0, true);
+    private static FakePodRuntime running(Container... containers) {
+        var world = new FakePodRuntime(TestPods.pod("Always", containers)).sandbox(0, true);
         for (var container : containers) {
             world.running(container.getName(), 0);
         }
         return world;
     }
 
-    private static void had(World world, int container, String size) {
-        world.sizes.put(world.containers.get(container).id(), ContainerSize.parse(size));
+    private static void had(FakePodRuntime world, int container, String size) {
+        world.sizes.put(world.containers.get(container).id(), ResizableResources.parse(size));
     }
 
     @Test
@@ -42,17 +42,17 @@ class ResizePlansTest {
         var world = running(container("more", "2Gi"), container("less", "1Gi"));
         had(world, 0, "limits.memory=1Gi");
         had(world, 1, "limits.memory=2Gi");
-        assertThat(PodPlanner.plan(world.view()).steps())
+        assertThat(PodActionPlanner.plan(world.view()).steps())
                 .containsExactly(
-                        new Step.Resize(world.containers.get(1)),
-                        new Step.Resize(world.containers.get(0)));
+                        new PodAction.ResizeContainer(world.containers.get(1)),
+                        new PodAction.ResizeContainer(world.containers.get(0)));
     }
 
     @Test
     void leavesAContainerAloneWhoseSizeIsOnlyWrittenOtherwise() {
         var world = running(container("a", "1Gi"));
         had(world, 0, "limits.memory=1024Mi");
-        assertThat(PodPlanner.plan(world.view()).steps()).isEmpty();
+        assertThat(PodActionPlanner.plan(world.view()).steps()).isEmpty();
     }
 
     @Test
@@ -65,17 +65,17 @@ class ResizePlansTest {
                         .build();
         var world = running(wanted);
         had(world, 0, "limits.memory=1Gi");
-        var steps = PodPlanner.plan(world.view()).steps();
-        assertThat(steps).contains(new Step.Start("a", 1));
+        var steps = PodActionPlanner.plan(world.view()).steps();
+        assertThat(steps).contains(new PodAction.StartContainer("a", 1));
         assertThat(steps)
-                .filteredOn(Step.Kill.class::isInstance)
+                .filteredOn(PodAction.KillContainers.class::isInstance)
                 .singleElement()
                 .satisfies(step ->
-                        assertThat(((Step.Kill) step).targets().getFirst().message())
+                        assertThat(((PodAction.KillContainers) step).targets().getFirst().message())
                                 .isEqualTo("Container a resize requires restart"));
         had(world, 0, "limits.memory=2Gi,limits.cpu=1");
-        assertThat(PodPlanner.plan(world.view()).steps())
+        assertThat(PodActionPlanner.plan(world.view()).steps())
                 .as("CPU changes in place")
-                .containsExactly(new Step.Resize(world.containers.getFirst()));
+                .containsExactly(new PodAction.ResizeContainer(world.containers.getFirst()));
     }
 }

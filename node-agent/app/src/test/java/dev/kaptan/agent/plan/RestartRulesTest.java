@@ -1,11 +1,11 @@
 package dev.kaptan.agent.plan;
 
+import dev.kaptan.agent.status.PodStatusGenerator;
+import dev.kaptan.agent.status.PodStatusInput;
+import dev.kaptan.agent.testing.FakePodRuntime;
+import dev.kaptan.agent.testing.TestPods;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.status.PodStatuses;
-import dev.kaptan.agent.status.StatusInput;
-import dev.kaptan.agent.testing.Pods;
-import dev.kaptan.agent.testing.World;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -21,7 +21,7 @@ import java.util.Map;
 class RestartRulesTest {
 
     private static Container container(String name, String policy) {
-        return new ContainerBuilder(Pods.container(name)).withRestartPolicy(policy).build();
+        return new ContainerBuilder(TestPods.container(name)).withRestartPolicy(policy).build();
     }
 
     private static Container with(Container container, String action, String operator, int code) {
@@ -36,53 +36,53 @@ class RestartRulesTest {
                 .build();
     }
 
-    private static List<Step> steps(World world) {
-        return PodPlanner.plan(world.view()).steps();
+    private static List<PodAction> steps(FakePodRuntime world) {
+        return PodActionPlanner.plan(world.view()).steps();
     }
 
-    private static PodStatus status(World world) {
+    private static PodStatus status(FakePodRuntime world) {
         var view = world.view();
-        var held = PodPlanner.plan(view).held();
-        return PodStatuses.of(new StatusInput(view, held, Map.of(), "10.0.0.1"));
+        var held = PodActionPlanner.plan(view).held();
+        return PodStatusGenerator.of(new PodStatusInput(view, held, Map.of(), "10.0.0.1"));
     }
 
     @Test
     void aContainersOwnPolicyCountsBeforeThePods() {
-        var pod = Pods.pod("Never", container("a", "Always"), container("b", "OnFailure"));
-        var world = new World(pod).sandbox(0, true).exited("a", 0, 0).exited("b", 0, 0);
-        assertThat(steps(world)).contains(new Step.Start("a", 1)).hasSize(2);
+        var pod = TestPods.pod("Never", container("a", "Always"), container("b", "OnFailure"));
+        var world = new FakePodRuntime(pod).sandbox(0, true).exited("a", 0, 0).exited("b", 0, 0);
+        assertThat(steps(world)).contains(new PodAction.StartContainer("a", 1)).hasSize(2);
         assertThat(status(world).getPhase()).isEqualTo("Running");
     }
 
     @Test
     void theFirstRuleThatFitsCountsBeforeThePolicy() {
         var retried = with(container("a", "Never"), "Restart", "In", 42);
-        var once = new World(Pods.pod("Always", retried)).sandbox(0, true);
-        assertThat(steps(once.exited("a", 0, 42))).contains(new Step.Start("a", 1));
+        var once = new FakePodRuntime(TestPods.pod("Always", retried)).sandbox(0, true);
+        assertThat(steps(once.exited("a", 0, 42))).contains(new PodAction.StartContainer("a", 1));
         assertThat(status(once).getPhase()).isEqualTo("Running");
-        var other = new World(Pods.pod("Always", retried)).sandbox(0, true).exited("a", 0, 1);
-        assertThat(steps(other)).containsExactly(new Step.StopSandbox("s0"));
+        var other = new FakePodRuntime(TestPods.pod("Always", retried)).sandbox(0, true).exited("a", 0, 1);
+        assertThat(steps(other)).containsExactly(new PodAction.StopSandbox("s0"));
         assertThat(status(other).getPhase()).isEqualTo("Failed");
         var unless = with(container("a", "Never"), "Restart", "NotIn", 3);
-        var ended = new World(Pods.pod("Always", unless)).sandbox(0, true).exited("a", 0, 3);
-        assertThat(steps(ended)).containsExactly(new Step.StopSandbox("s0"));
+        var ended = new FakePodRuntime(TestPods.pod("Always", unless)).sandbox(0, true).exited("a", 0, 3);
+        assertThat(steps(ended)).containsExactly(new PodAction.StopSandbox("s0"));
     }
 
     @Test
     void aFailedInitContainerIsTriedAgainByItsRule() {
         var init = with(container("i", "Never"), "Restart", "In", 7);
-        var pod = Pods.withInits(Pods.pod("Never", Pods.container("a")), init);
-        var world = new World(pod).sandbox(0, true).exited("i", 0, 7);
-        assertThat(steps(world)).contains(new Step.Start("i", 1));
+        var pod = TestPods.withInits(TestPods.pod("Never", TestPods.container("a")), init);
+        var world = new FakePodRuntime(pod).sandbox(0, true).exited("i", 0, 7);
+        assertThat(steps(world)).contains(new PodAction.StartContainer("i", 1));
         assertThat(status(world).getPhase()).isEqualTo("Pending");
     }
 
-    private static World gang() {
+    private static FakePodRuntime gang() {
         var watcher = with(container("watcher", "Never"), "RestartAllContainers", "In", 88);
         var pod =
-                Pods.withInits(
-                        Pods.pod("Never", Pods.container("worker"), watcher), Pods.container("i"));
-        return new World(pod)
+                TestPods.withInits(
+                        TestPods.pod("Never", TestPods.container("worker"), watcher), TestPods.container("i"));
+        return new FakePodRuntime(pod)
                 .sandbox(0, true)
                 .exited("i", 0, 0)
                 .running("worker", 0)
@@ -103,7 +103,7 @@ class RestartRulesTest {
         var status = status(world);
         assertThat(status.getPhase()).isEqualTo("Running");
         assertThat(condition(status)).isEqualTo("True RestartAllContainersStarted");
-        var kill = (Step.Kill) steps(world).getFirst();
+        var kill = (PodAction.KillContainers) steps(world).getFirst();
         assertThat(kill.targets())
                 .singleElement()
                 .satisfies(target -> assertThat(target.container().name()).isEqualTo("worker"))
@@ -118,7 +118,7 @@ class RestartRulesTest {
                             .isEqualTo("RestartingAllContainers");
                     assertThat(each.getLastState().getTerminated()).isNotNull();
                 });
-        assertThat(steps(world)).endsWith(new Step.Start("i", 1, 1));
+        assertThat(steps(world)).endsWith(new PodAction.StartContainer("i", 1, 1));
         steps(world).forEach(world::carryOut);
         assertThat(condition(status(world))).startsWith("False");
         assertThat(status(world).getPhase())
@@ -128,14 +128,14 @@ class RestartRulesTest {
 
         world.ends("i", 0);
         assertThat(steps(world))
-                .endsWith(new Step.Start("worker", 1, 1), new Step.Start("watcher", 1, 1));
+                .endsWith(new PodAction.StartContainer("worker", 1, 1), new PodAction.StartContainer("watcher", 1, 1));
         steps(world).forEach(world::carryOut);
         assertThat(status(world).getContainerStatuses())
                 .allSatisfy(each -> assertThat(each.getRestartCount()).isEqualTo(1))
                 .allSatisfy(each -> assertThat(each.getState().getRunning()).isNotNull());
         assertThat(steps(world)).isEmpty();
         world.ends("watcher", 88);
-        assertThat(steps(world).getFirst()).isInstanceOf(Step.Kill.class);
+        assertThat(steps(world).getFirst()).isInstanceOf(PodAction.KillContainers.class);
     }
 
     @Test
@@ -144,7 +144,7 @@ class RestartRulesTest {
         steps(world).forEach(world::carryOut);
         steps(world).forEach(world::carryOut);
         world.ends("i", 1);
-        assertThat(steps(world)).containsExactly(new Step.StopSandbox("s0"));
+        assertThat(steps(world)).containsExactly(new PodAction.StopSandbox("s0"));
         assertThat(status(world).getPhase()).isEqualTo("Failed");
     }
 
@@ -153,16 +153,16 @@ class RestartRulesTest {
         var world = gang();
         steps(world).forEach(world::carryOut);
         world.backOffs.put(
-                "watcher", new BackOff(Duration.ofMinutes(1), World.NOW.minusSeconds(40)));
-        var plan = PodPlanner.plan(world.view());
-        assertThat(plan.steps()).noneMatch(Step.Start.class::isInstance);
-        assertThat(plan.again()).isEqualTo(World.NOW.plusSeconds(30));
+                "watcher", new RestartBackoff(Duration.ofMinutes(1), FakePodRuntime.NOW.minusSeconds(40)));
+        var plan = PodActionPlanner.plan(world.view());
+        assertThat(plan.steps()).noneMatch(PodAction.StartContainer.class::isInstance);
+        assertThat(plan.again()).isEqualTo(FakePodRuntime.NOW.plusSeconds(30));
     }
 
     @Test
     void aDeletedPodTellsHowItsContainersEnded() {
         var world = gang();
-        var deleted = new World(Pods.deleted(world.pod, 30));
+        var deleted = new FakePodRuntime(TestPods.deleted(world.pod, 30));
         deleted.sandbox(0, true).exited("worker", 0, 0).exited("watcher", 0, 88);
         assertThat(status(deleted).getContainerStatuses())
                 .allSatisfy(each -> assertThat(each.getState().getTerminated()).isNotNull());

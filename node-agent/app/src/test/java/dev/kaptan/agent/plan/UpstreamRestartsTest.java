@@ -1,11 +1,11 @@
 package dev.kaptan.agent.plan;
 
+import dev.kaptan.agent.testing.FakePodRuntime;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.agent.testing.UpstreamTable;
+import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.testing.Pods;
-import dev.kaptan.agent.testing.UpstreamTable;
-import dev.kaptan.agent.testing.UpstreamTable.Row;
-import dev.kaptan.agent.testing.World;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 class UpstreamRestartsTest {
 
-    static Stream<Row> restarts() {
+    static Stream<UpstreamCase> restarts() {
         return UpstreamTable.rows("kubelet-restart.json", Set.of())
                 .filter(row -> !row.title().startsWith("ephemeral container")) // not supported
                 .filter(row -> !row.title().contains("unknown state")); // no runtime of ours has it
@@ -32,29 +32,29 @@ class UpstreamRestartsTest {
 
     @ParameterizedTest
     @MethodSource
-    void restarts(Row row) {
+    void restarts(UpstreamCase row) {
         var world = world(row);
-        var steps = PodPlanner.plan(world.view()).steps();
+        var steps = PodActionPlanner.plan(world.view()).steps();
         var started =
                 steps.stream()
-                        .filter(Step.Start.class::isInstance)
-                        .map(step -> ((Step.Start) step).container())
+                        .filter(PodAction.StartContainer.class::isInstance)
+                        .map(step -> ((PodAction.StartContainer) step).container())
                         .toList();
         assertThat(started).isEqualTo(row.answers().get("start"));
-        assertThat(steps.stream().anyMatch(Step.CreateSandbox.class::isInstance))
+        assertThat(steps.stream().anyMatch(PodAction.CreateSandbox.class::isInstance))
                 .isEqualTo(row.answers().containsKey("createSandbox"));
         if (row.answers().containsKey("killPod")) {
-            steps.stream().filter(step -> !(step instanceof Step.Start)).forEach(world::carryOut);
+            steps.stream().filter(step -> !(step instanceof PodAction.StartContainer)).forEach(world::carryOut);
             assertThat(world.view().observed().running()).isEmpty();
         } else {
             assertThat(row.answers()).containsEntry("kill", killed(steps));
         }
     }
 
-    private static Map<String, String> killed(List<Step> steps) {
+    private static Map<String, String> killed(List<PodAction> steps) {
         var messages = new HashMap<String, String>();
         for (var step : steps) {
-            if (step instanceof Step.Kill(var targets)) {
+            if (step instanceof PodAction.KillContainers(var targets)) {
                 targets.forEach(t -> messages.put(t.container().name(), t.message()));
             }
         }
@@ -62,9 +62,9 @@ class UpstreamRestartsTest {
     }
 
     @SuppressWarnings("unchecked") // the table's form
-    private static World world(Row row) {
+    private static FakePodRuntime world(UpstreamCase row) {
         var states = (Map<String, Map<String, Object>>) row.input().get("statuses");
-        var world = new World(pod(row, states));
+        var world = new FakePodRuntime(pod(row, states));
         if (!row.input().get("sandbox").equals("none")) {
             world.sandbox(0, row.input().get("sandbox").equals("ready"));
         }
@@ -76,10 +76,10 @@ class UpstreamRestartsTest {
             }
             var id = world.containers.getLast().id();
             if ("liveness".equals(state.get("probe"))) {
-                world.health.put(id, Health.UNPROBED.withLiveness(Health.Verdict.FAILURE));
+                world.health.put(id, ProbeResults.UNPROBED.withLiveness(ProbeResults.ProbeResult.FAILURE));
             }
             if ("startup".equals(state.get("probe"))) {
-                world.health.put(id, Health.UNPROBED.withStartup(Health.Verdict.FAILURE));
+                world.health.put(id, ProbeResults.UNPROBED.withStartup(ProbeResults.ProbeResult.FAILURE));
             }
         });
         world.pod.getSpec().getContainers().stream()
@@ -88,10 +88,10 @@ class UpstreamRestartsTest {
         return world;
     }
 
-    private static Pod pod(Row row, Map<String, Map<String, Object>> states) {
+    private static Pod pod(UpstreamCase row, Map<String, Map<String, Object>> states) {
         var pod =
-                Pods.withInits(
-                        Pods.pod(
+                TestPods.withInits(
+                        TestPods.pod(
                                 (String) row.input().get("restartPolicy"),
                                 containers(row, "containers")),
                         containers(row, "initContainers"));
@@ -107,22 +107,22 @@ class UpstreamRestartsTest {
     }
 
     @SuppressWarnings("unchecked") // names
-    private static Container[] containers(Row row, String field) {
+    private static Container[] containers(UpstreamCase row, String field) {
         return ((List<String>) row.input().get(field))
-                .stream().map(Pods::container).toArray(Container[]::new);
+                .stream().map(TestPods::container).toArray(Container[]::new);
     }
 
     @Test
     void backOffs() {
-        BackOff backOff = null;
+        RestartBackoff backOff = null;
         for (var cells : UpstreamTable.cells("crash-backoff.tsv").toList()) {
             var wait = Duration.parse("PT" + cells[2]);
             if (cells[0].equals("backoff")) {
-                backOff = BackOff.raise(backOff, World.NOW, World.NOW);
+                backOff = RestartBackoff.raise(backOff, FakePodRuntime.NOW, FakePodRuntime.NOW);
                 assertThat(backOff.delay()).as(cells[1]).isEqualTo(wait);
             } else {
-                var later = World.NOW.plusSeconds(Long.parseLong(cells[1]));
-                assertThat(BackOff.raise(backOff, later, later).delay())
+                var later = FakePodRuntime.NOW.plusSeconds(Long.parseLong(cells[1]));
+                assertThat(RestartBackoff.raise(backOff, later, later).delay())
                         .as(cells[1])
                         .isEqualTo(wait);
             }

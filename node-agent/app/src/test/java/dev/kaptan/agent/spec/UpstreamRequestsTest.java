@@ -1,8 +1,8 @@
 package dev.kaptan.agent.spec;
 
+import dev.kaptan.agent.testing.UpstreamTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.testing.UpstreamTable;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -34,6 +34,6 @@ class UpstreamRequestsTest {
         Serialization.unmarshal(requests, Map.class)
                 .forEach((name, amount) ->
                         expected.put(String.valueOf(name), new Quantity(String.valueOf(amount))));
-        assertThat(PodRequests.of(pod)).isEqualTo(Amounts.of(expected));
+        assertThat(PodRequests.of(pod)).isEqualTo(ResourceAmounts.of(expected));
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.agent.status;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.UpstreamTable;
-import dev.kaptan.agent.testing.UpstreamTable.Row;
+import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
@@ -19,25 +19,25 @@ import java.util.stream.Stream;
 
 class UpstreamPhasesTest {
 
-    static Stream<Row> phases() {
+    static Stream<UpstreamCase> phases() {
         return UpstreamTable.rows("kubelet-phase.json", Set.of());
     }
 
     @ParameterizedTest
     @MethodSource
-    void phases(Row row) {
+    void phases(UpstreamCase row) {
         var pod = row.pod();
         var inits = PodContainer.inits(pod);
         var mains = PodContainer.mains(pod);
         var actual =
                 row.input().get("terminal").equals(true)
-                        ? Phase.ended(statuses(row, mains))
-                        : Phase.live(inits, statuses(row, inits), mains, statuses(row, mains));
+                        ? PodPhase.ended(statuses(row, mains))
+                        : PodPhase.live(inits, statuses(row, inits), mains, statuses(row, mains));
         assertThat(actual).isEqualTo(row.answer());
     }
 
     @SuppressWarnings("unchecked") // the table's form
-    private static List<ContainerStatus> statuses(Row row, List<PodContainer> containers) {
+    private static List<ContainerStatus> statuses(UpstreamCase row, List<PodContainer> containers) {
         var states = (Map<String, Map<String, Object>>) row.input().get("statuses");
         return containers.stream()
                 .map(c -> status(c, states.getOrDefault(c.name(), Map.of("state", "waiting"))))

@@ -18,7 +18,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An agent that runs in the test's own JVM against a {@link TestApi}. */
+/**
+ * An agent that runs in the test's own JVM against a {@link TestApiServer}.
+ */
 public final class AgentUnderTest implements AutoCloseable {
     public static final String NODE = "node-under-test";
 
@@ -36,7 +38,7 @@ public final class AgentUnderTest implements AutoCloseable {
      * @param more arguments, which win over the usual ones
      */
     public static AgentUnderTest start(
-            TestApi api, Path directory, TestPki pki, ContainerRuntime runtime, String... more)
+            TestApiServer api, Path directory, TestPki pki, ContainerRuntime runtime, String... more)
             throws IOException {
         // Held, so that nobody else is given the port before the agent listens there.
         try (var held = new Socket()) {
@@ -47,7 +49,7 @@ public final class AgentUnderTest implements AutoCloseable {
     }
 
     private static AgentUnderTest start(
-            TestApi api,
+            TestApiServer api,
             Path directory,
             TestPki pki,
             ContainerRuntime runtime,
@@ -66,7 +68,7 @@ public final class AgentUnderTest implements AutoCloseable {
         return new AgentUnderTest(application.run(arguments.toArray(String[]::new)), port);
     }
 
-    private static List<String> arguments(TestApi api, Path directory, TestPki pki, int port) {
+    private static List<String> arguments(TestApiServer api, Path directory, TestPki pki, int port) {
         var args = new ArrayList<String>();
         args.add("--kaptan.client.master=" + api.server.url());
         args.add("--kaptan.agent.node-name=" + NODE);
@@ -80,7 +82,7 @@ public final class AgentUnderTest implements AutoCloseable {
     }
 
     /** Gives its node a range of addresses for Pods; returns the node as it was before. */
-    public static Node giveAddresses(TestApi api) throws InterruptedException {
+    public static Node giveAddresses(TestApiServer api) throws InterruptedException {
         var registered = Eventually.get(Duration.ofMinutes(1), api::node);
         api.merge(
                 api.client.nodes().withName(NODE),

@@ -1,8 +1,8 @@
 package dev.kaptan.agent.testing;
 
+import dev.kaptan.runtime.spdy.SpdySession;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kaptan.runtime.spdy.SpdyFrames;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,19 +22,19 @@ public final class SpdyTestClient implements AutoCloseable {
 
     private final SSLSocket socket;
     private final String head;
-    private final SpdyFrames frames;
-    private final Map<Integer, Answer> answers = new ConcurrentHashMap<>();
+    private final SpdySession frames;
+    private final Map<Integer, StreamResponse> answers = new ConcurrentHashMap<>();
     private final CompletableFuture<Boolean> cutOff = new CompletableFuture<>();
 
     /** What came on one stream; complete when the other side has ended it. */
-    private static final class Answer {
+    private static final class StreamResponse {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final CompletableFuture<String> whole = new CompletableFuture<>();
     }
 
     private SpdyTestClient(SSLSocket socket, String request) throws IOException {
         this.socket = socket;
-        this.frames = new SpdyFrames(bytes -> socket.getOutputStream().write(bytes));
+        this.frames = new SpdySession(bytes -> socket.getOutputStream().write(bytes));
         socket.setSoTimeout(60_000);
         socket.getOutputStream().write(request.getBytes(ISO_8859_1));
         this.head = head(socket.getInputStream());
@@ -86,7 +86,7 @@ public final class SpdyTestClient implements AutoCloseable {
         try {
             var in = socket.getInputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                frames.receive(buffer, read, new Collector());
+                frames.receive(buffer, read, new ResponseCollector());
             }
         } catch (SocketTimeoutException e) {
             cutOff.complete(false);
@@ -98,7 +98,7 @@ public final class SpdyTestClient implements AutoCloseable {
         answers.values().forEach(answer -> answer.whole.completeExceptionally(early));
     }
 
-    private final class Collector implements SpdyFrames.Receiver {
+    private final class ResponseCollector implements SpdySession.FrameListener {
         @Override
         public void data(int stream, byte[] bytes) {
             answer(stream).bytes.writeBytes(bytes);
@@ -115,8 +115,8 @@ public final class SpdyTestClient implements AutoCloseable {
         }
     }
 
-    private Answer answer(int stream) {
-        return answers.computeIfAbsent(stream, number -> new Answer());
+    private StreamResponse answer(int stream) {
+        return answers.computeIfAbsent(stream, number -> new StreamResponse());
     }
 
     /** Opens a stream; {@code headers} are names and values in turn. */

@@ -34,7 +34,7 @@ public final class TestPki {
     private final KeyPair caKey;
     private final X509Certificate ca;
 
-    private record Pair(KeyPair key, X509Certificate certificate) {}
+    private record KeyAndCertificate(KeyPair key, X509Certificate certificate) {}
 
     public TestPki(Path directory) throws Exception {
         this.directory = directory;
@@ -78,9 +78,9 @@ public final class TestPki {
         return own;
     }
 
-    private Pair issue(String name) throws Exception {
+    private KeyAndCertificate issue(String name) throws Exception {
         var key = keyPair();
-        return new Pair(key, sign(name, key, new X500Name("CN=test-ca"), false));
+        return new KeyAndCertificate(key, sign(name, key, new X500Name("CN=test-ca"), false));
     }
 
     private X509Certificate sign(String name, KeyPair key, X500Name issuer, boolean isCa)

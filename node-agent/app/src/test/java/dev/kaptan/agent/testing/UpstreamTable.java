@@ -18,7 +18,7 @@ public final class UpstreamTable {
     private UpstreamTable() {}
 
     /** One input and what upstream answers. */
-    public record Row(String title, Map<String, Object> input, Object answer) {
+    public record UpstreamCase(String title, Map<String, Object> input, Object answer) {
 
         /** The Pod of the input: {@code p} in {@code ns}, unless it says otherwise. */
         public Pod pod() {
@@ -50,12 +50,12 @@ public final class UpstreamTable {
      * @param leftOut titles of rows that do not apply
      */
     @SuppressWarnings("unchecked") // the files have this form
-    public static Stream<Row> rows(String file, Set<String> leftOut) {
+    public static Stream<UpstreamCase> rows(String file, Set<String> leftOut) {
         var table = Serialization.unmarshal(text(file), Map.class);
         var cases = (List<Map<String, Object>>) table.get("cases");
         return cases.stream()
                 .map(row ->
-                        new Row(
+                        new UpstreamCase(
                                 (String) row.get("title"),
                                 (Map<String, Object>) row.get("input"),
                                 row.get("answer")))

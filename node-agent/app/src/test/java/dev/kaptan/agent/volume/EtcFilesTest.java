@@ -1,7 +1,7 @@
 package dev.kaptan.agent.volume;
 
-import static dev.kaptan.agent.testing.Pods.container;
-import static dev.kaptan.agent.testing.Pods.pod;
+import static dev.kaptan.agent.testing.TestPods.container;
+import static dev.kaptan.agent.testing.TestPods.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,11 +1,11 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.agent.container.SandboxSpecFactory;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.testing.UpstreamTable;
+import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.container.SandboxSpecs;
-import dev.kaptan.agent.spec.PodFacts;
-import dev.kaptan.agent.testing.UpstreamTable;
-import dev.kaptan.agent.testing.UpstreamTable.Row;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,40 +27,40 @@ class UpstreamEtcFilesTest {
     private static final Set<String> INVALID_NAMES =
             Set.of("host name with a dot", "subdomain in upper case");
 
-    static Stream<Row> hosts() {
+    static Stream<UpstreamCase> hosts() {
         return UpstreamTable.rows("kubelet-hosts.json", TWO_ADDRESSES);
     }
 
     @ParameterizedTest
     @MethodSource
-    void hosts(Row row) {
+    void hosts(UpstreamCase row) {
         var pod = row.pod();
         var actual =
-                PodFacts.hostNetwork(pod)
+                PodAccessors.hostNetwork(pod)
                         ? HostsFile.ofHost((String) row.input().get("hostsFile"), pod)
                         : HostsFile.ofPod(
-                                pod, SandboxSpecs.hostname(pod), "10.0.0.5", "cluster.local");
+                                pod, SandboxSpecFactory.hostname(pod), "10.0.0.5", "cluster.local");
         assertThat(actual).isEqualTo(row.answer());
     }
 
-    static Stream<Row> hostNames() {
+    static Stream<UpstreamCase> hostNames() {
         return UpstreamTable.rows("kubelet-hostname.json", INVALID_NAMES);
     }
 
     @ParameterizedTest
     @MethodSource
-    void hostNames(Row row) {
-        assertThat(row.answers()).containsEntry("hostname", SandboxSpecs.hostname(row.pod()));
+    void hostNames(UpstreamCase row) {
+        assertThat(row.answers()).containsEntry("hostname", SandboxSpecFactory.hostname(row.pod()));
     }
 
-    static Stream<Row> resolvers() {
+    static Stream<UpstreamCase> resolvers() {
         return UpstreamTable.rows("kubelet-dns.json", Set.of());
     }
 
     @ParameterizedTest
     @MethodSource
     @SuppressWarnings("unchecked") // lists of texts
-    void resolvers(Row row) {
+    void resolvers(UpstreamCase row) {
         var servers = (List<String>) row.input().getOrDefault("clusterDNS", List.of("10.96.0.10"));
         var node = (String) row.input().getOrDefault("resolv", NODE_RESOLV);
         var wanted = ResolvConf.of(row.pod(), node, new ClusterDns(servers, "cluster.local"));

@@ -1,8 +1,8 @@
 package dev.kaptan.network.dns;
 
+import dev.kaptan.network.proxy.EndpointSliceIndex;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.network.proxy.ServiceSlices;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -38,9 +38,9 @@ final class ClusterZone {
             Pattern.compile("(25[0-5]|2[0-4]\\d|1?\\d?\\d)(-(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}");
 
     private final Name domain;
-    private final Services services;
+    private final ServiceLookup services;
 
-    ClusterZone(String domain, Services services) {
+    ClusterZone(String domain, ServiceLookup services) {
         this.domain = name(domain + ".");
         this.services = services;
     }
@@ -82,7 +82,7 @@ final class ClusterZone {
             return services.hasNamespace(namespace) ? List.of() : null;
         }
         var service = services.find(namespace, labels.removeLast());
-        return service == null ? null : new OfService(name, service).records(labels);
+        return service == null ? null : new ServiceRecords(name, service).records(labels);
     }
 
     /** {@code 10-244-0-3.default.pod.cluster.local}: the address is not looked for. */
@@ -102,7 +102,7 @@ final class ClusterZone {
                         services.withAddress(address).stream().map(this::nameOf),
                         services.withEndpoint(address).stream()
                                 .flatMap(slice -> {
-                                    var owner = ServiceSlices.serviceOf(slice);
+                                    var owner = EndpointSliceIndex.serviceOf(slice);
                                     var service =
                                             owner == null
                                                     ? null
@@ -111,7 +111,7 @@ final class ClusterZone {
                                                             owner.name());
                                     return service == null
                                             ? Stream.of()
-                                            : Member.of(List.of(slice))
+                                            : HeadlessEndpoint.of(List.of(slice))
                                                     .filter(member ->
                                                             member.address().equals(address))
                                                     .map(member ->
@@ -148,13 +148,13 @@ final class ClusterZone {
     }
 
     /** The names of one Service. */
-    private final class OfService {
+    private final class ServiceRecords {
 
         private final Name asked;
         private final Service service;
         private final Name own;
 
-        OfService(Name asked, Service service) {
+        ServiceRecords(Name asked, Service service) {
             this.asked = asked;
             this.service = service;
             this.own = nameOf(service);
@@ -197,7 +197,7 @@ final class ClusterZone {
             if (address != null && address.contains(".") && member == null) {
                 return ofAddress(address, port, protocol);
             }
-            return Member.of(services.slicesOf(service))
+            return HeadlessEndpoint.of(services.slicesOf(service))
                     .filter(each -> member == null || each.label().equalsIgnoreCase(member))
                     .flatMap(each -> ofMember(each, port, protocol))
                     .distinct()
@@ -219,7 +219,7 @@ final class ClusterZone {
         }
 
         private Stream<Record> ofMember(
-                Member member, @Nullable String port, @Nullable String protocol) {
+                HeadlessEndpoint member, @Nullable String port, @Nullable String protocol) {
             var servers =
                     member.ports().stream()
                             .filter(each ->

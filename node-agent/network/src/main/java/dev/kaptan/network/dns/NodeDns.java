@@ -1,6 +1,6 @@
 package dev.kaptan.network.dns;
 
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.service.DeferredBind;
 
 import org.jspecify.annotations.Nullable;
@@ -16,10 +16,10 @@ import java.time.InstantSource;
  */
 public final class NodeDns implements AutoCloseable {
 
-    private final DnsPort port;
+    private final DnsListener port;
     private volatile @Nullable DeferredBind bridge;
 
-    private NodeDns(DnsPort port) {
+    private NodeDns(DnsListener port) {
         this.port = port;
     }
 
@@ -30,13 +30,13 @@ public final class NodeDns implements AutoCloseable {
      * @param domain that Services are named below, such as {@code cluster.local}
      * @param resolvConf names the servers for everything else
      */
-    public static NodeDns start(Informers informers, String domain, Path resolvConf)
+    public static NodeDns start(SharedInformers informers, String domain, Path resolvConf)
             throws IOException {
-        var zone = new ClusterZone(domain, new MirroredServices(informers));
+        var zone = new ClusterZone(domain, new InformerServiceLookup(informers));
         var others =
-                new CachedAnswers(
-                        new FairResolver(new HostResolvers(resolvConf)), InstantSource.system());
-        return new NodeDns(DnsPort.open(new Answering(zone, others)));
+                new CachingResolver(
+                        new ConcurrencyLimitedResolver(new ResolvConfResolver(resolvConf)), InstantSource.system());
+        return new NodeDns(DnsListener.open(new DnsResponder(zone, others)));
     }
 
     /** Also serves at the same port of this IP address, as soon as the host has it. */

@@ -1,23 +1,23 @@
 package dev.kaptan.network.gateway;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.gateway.GatewayObjects;
-import dev.kaptan.client.gateway.GatewayPlan;
+import dev.kaptan.client.gateway.GatewayApiInformers;
 import dev.kaptan.client.gateway.GatewayService;
-import dev.kaptan.client.gateway.ListenerPlan;
-import dev.kaptan.client.gateway.RoutePlan;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Controllers;
-import dev.kaptan.client.work.Outcome;
-import dev.kaptan.network.complaint.Complaints;
-import dev.kaptan.network.http.Backends;
-import dev.kaptan.network.http.CertificateSecrets;
-import dev.kaptan.network.http.Guard;
-import dev.kaptan.network.http.Identity;
-import dev.kaptan.network.http.ProxyServer;
+import dev.kaptan.client.gateway.ResolvedGateway;
+import dev.kaptan.client.gateway.ResolvedListener;
+import dev.kaptan.client.gateway.ResolvedRoute;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.http.EndpointBalancer;
+import dev.kaptan.network.http.HttpProxyServer;
+import dev.kaptan.network.http.NetworkPolicyCheck;
+import dev.kaptan.network.http.TlsCertificate;
+import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.proxy.ServiceProxy;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -43,25 +43,25 @@ public final class GatewayProxy implements AutoCloseable {
     private static final Duration FIRST_LISTS = Duration.ofMillis(50);
 
     /** All changes are one piece of work. */
-    private enum Work {
+    private enum SyncKey {
         ROUTES
     }
 
     /** What there is while a Gateway is served. */
-    private record Running(ProxyServer server, Map<String, OpenGateway> gateways) {}
+    private record ActiveProxy(HttpProxyServer server, Map<String, GatewayListeners> gateways) {}
 
-    private final Informers informers;
-    private final Supplier<Informers> wide;
-    private final @Nullable CertificateSecrets secrets;
+    private final SharedInformers informers;
+    private final Supplier<SharedInformers> wide;
+    private final @Nullable TlsSecretCache secrets;
     private final ServiceProxy entrance;
-    private final Guard guard;
-    private final Complaints complaints;
+    private final NetworkPolicyCheck guard;
+    private final WarningEvents complaints;
     private final Informer<Service> services;
-    private final Controller<Work> controller;
+    private final Controller<SyncKey> controller;
     private final Runnable changed = this::wake;
-    private @Nullable GatewayObjects objects;
-    private @Nullable Backends backends;
-    private @Nullable Running running;
+    private @Nullable GatewayApiInformers objects;
+    private @Nullable EndpointBalancer backends;
+    private @Nullable ActiveProxy running;
 
     /**
      * @param wide opens informers that may read Gateways, routes, grants and Namespaces
@@ -70,19 +70,19 @@ public final class GatewayProxy implements AutoCloseable {
      * @param guard lets requests through to Pods
      */
     public GatewayProxy(
-            Informers informers,
-            Supplier<Informers> wide,
-            @Nullable CertificateSecrets secrets,
-            Controllers controllers,
+            SharedInformers informers,
+            Supplier<SharedInformers> wide,
+            @Nullable TlsSecretCache secrets,
+            ControllerFactory controllers,
             EventRecorder events,
             ServiceProxy entrance,
-            Guard guard) {
+            NetworkPolicyCheck guard) {
         this.informers = informers;
         this.wide = wide;
         this.secrets = secrets;
         this.entrance = entrance;
         this.guard = guard;
-        this.complaints = new Complaints(events::warning, InstantSource.system());
+        this.complaints = new WarningEvents(events::warning, InstantSource.system());
         this.services = informers.of(Service.class);
         this.controller = controllers.controller("gateway_proxy", 1, work -> follow());
     }
@@ -90,7 +90,7 @@ public final class GatewayProxy implements AutoCloseable {
     /** Returns at once. */
     public void start() {
         services.handle(
-                Handler.onAny(service -> {
+                InformerEventHandler.onAny(service -> {
                     if (GatewayService.ownerOf(service) != null) {
                         wake();
                     }
@@ -99,12 +99,12 @@ public final class GatewayProxy implements AutoCloseable {
     }
 
     private void wake() {
-        controller.queue().add(Work.ROUTES);
+        controller.queue().add(SyncKey.ROUTES);
     }
 
-    private Outcome follow() {
+    private ReconcileResult follow() {
         if (!services.synced()) {
-            return Outcome.again(FIRST_LISTS);
+            return ReconcileResult.again(FIRST_LISTS);
         }
         var owned = new HashSet<String>();
         for (var service : services.store().list()) {
@@ -115,20 +115,20 @@ public final class GatewayProxy implements AutoCloseable {
         }
         if (owned.isEmpty()) {
             stop();
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var known = watch();
         if (!known.synced()) {
-            return Outcome.retry(); // for ever, if somebody has removed the definitions
+            return ReconcileResult.retry(); // for ever, if somebody has removed the definitions
         }
         serve(known, owned);
-        return secrets == null || secrets.synced() ? Outcome.done() : Outcome.again(FIRST_LISTS);
+        return secrets == null || secrets.synced() ? ReconcileResult.done() : ReconcileResult.again(FIRST_LISTS);
     }
 
-    private GatewayObjects watch() {
+    private GatewayApiInformers watch() {
         var known = objects;
         if (known == null) {
-            known = new GatewayObjects(wide.get(), informers, changed);
+            known = new GatewayApiInformers(wide.get(), informers, changed);
             objects = known;
         }
         return known;
@@ -137,23 +137,23 @@ public final class GatewayProxy implements AutoCloseable {
     /**
      * @param owned uids of the Gateways that have a Service
      */
-    private void serve(GatewayObjects known, Set<String> owned) {
+    private void serve(GatewayApiInformers known, Set<String> owned) {
         var references = known.references();
         var routes =
                 known.routes().stream()
-                        .map(each -> RoutePlan.of(each, references))
-                        .sorted(PortRoutes.BY_AGE)
+                        .map(each -> ResolvedRoute.of(each, references))
+                        .sorted(GatewayPortRouter.BY_AGE)
                         .toList();
-        var plans = new HashMap<String, GatewayPlan>();
+        var plans = new HashMap<String, ResolvedGateway>();
         for (var gateway : known.gateways()) {
             if (owned.contains(gateway.getMetadata().getUid())) {
-                plans.put(gateway.getMetadata().getUid(), GatewayPlan.of(gateway, references));
+                plans.put(gateway.getMetadata().getUid(), ResolvedGateway.of(gateway, references));
             }
         }
         followSecrets(
                 plans.values().stream()
                         .flatMap(plan -> plan.served().stream())
-                        .anyMatch(ListenerPlan::secure));
+                        .anyMatch(ResolvedListener::secure));
         var now = run();
         for (var gone : new HashSet<>(now.gateways().keySet())) {
             var closed = plans.containsKey(gone) ? null : now.gateways().remove(gone);
@@ -162,20 +162,20 @@ public final class GatewayProxy implements AutoCloseable {
             }
         }
         plans.forEach((uid, plan) -> {
-            var contents = new HashMap<Integer, OpenGateway.Content>();
-            PortRoutes.of(
+            var contents = new HashMap<Integer, GatewayListeners.PortConfig>();
+            GatewayPortRouter.of(
                             plan,
                             routes,
                             references,
                             bound -> ThreadLocalRandom.current().nextInt(bound))
                     .forEach((port, router) ->
                             contents.put(
-                                    port, new OpenGateway.Content(router, identities(plan, port))));
+                                    port, new GatewayListeners.PortConfig(router, identities(plan, port))));
             now.gateways()
                     .computeIfAbsent(
                             uid,
                             absent ->
-                                    new OpenGateway(
+                                    new GatewayListeners(
                                             GatewayService.keyOf(plan.gateway()),
                                             now.server(),
                                             entrance))
@@ -192,24 +192,24 @@ public final class GatewayProxy implements AutoCloseable {
         }
     }
 
-    private Running run() {
+    private ActiveProxy run() {
         var now = running;
         if (now == null) {
             var pods = backends;
             if (pods == null) {
-                pods = new Backends(informers, new SplittableRandom());
+                pods = new EndpointBalancer(informers, new SplittableRandom());
                 backends = pods;
             }
-            var server = new ProxyServer(pods, guard).listeningAt(entrance.bridgeAddress());
-            now = new Running(server, new HashMap<>());
+            var server = new HttpProxyServer(pods, guard).listeningAt(entrance.bridgeAddress());
+            now = new ActiveProxy(server, new HashMap<>());
             running = now;
         }
         return now;
     }
 
     /** The certificates of a port by the hosts of its listeners; null for plain HTTP. */
-    private @Nullable Map<String, Identity> identities(GatewayPlan plan, int port) {
-        var found = new HashMap<String, Identity>();
+    private @Nullable Map<String, TlsCertificate> identities(ResolvedGateway plan, int port) {
+        var found = new HashMap<String, TlsCertificate>();
         boolean secure = false;
         for (var listener : plan.served()) {
             var certificate = listener.certificate();
@@ -233,7 +233,7 @@ public final class GatewayProxy implements AutoCloseable {
         var current = running;
         if (current != null) {
             running = null;
-            current.gateways().values().forEach(OpenGateway::close);
+            current.gateways().values().forEach(GatewayListeners::close);
             current.server().close();
             followSecrets(false);
         }

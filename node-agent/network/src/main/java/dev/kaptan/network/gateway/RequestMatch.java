@@ -1,8 +1,8 @@
 package dev.kaptan.network.gateway;
 
+import dev.kaptan.network.http.PathRule;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.network.http.PathRule;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPHeaderMatch;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPQueryParamMatch;

@@ -1,6 +1,6 @@
 package dev.kaptan.network.http;
 
-import dev.kaptan.service.proxy.ConnectionHeaders;
+import dev.kaptan.service.proxy.HopByHopHeaders;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
@@ -15,7 +15,7 @@ final class ProxiedHeaders {
     /**
      * Adds the client's headers, and says who the client is: nobody is trusted to say it itself.
      */
-    static void ofRequest(Request request, HttpFields.Mutable headers, Destination.Forward way) {
+    static void ofRequest(Request request, HttpFields.Mutable headers, RoutingDecision.Forward way) {
         copy(request.getHeaders(), headers);
         var host = Request.getServerName(request);
         int port = Request.getServerPort(request);
@@ -34,7 +34,7 @@ final class ProxiedHeaders {
     }
 
     static void copy(HttpFields from, HttpFields.Mutable to) {
-        var ofConnection = ConnectionHeaders.of(from.getValuesList(HttpHeader.CONNECTION).stream());
+        var ofConnection = HopByHopHeaders.of(from.getValuesList(HttpHeader.CONNECTION).stream());
         for (HttpField field : from) {
             if (!ofConnection.contains(field.getLowerCaseName())) {
                 to.add(field);

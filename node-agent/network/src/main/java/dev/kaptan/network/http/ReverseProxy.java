@@ -30,14 +30,14 @@ final class ReverseProxy extends Handler.Abstract {
     /** The replacement character, which stands for bytes that could not be decoded. */
     private static final int NOT_UTF_8 = 0xFFFD;
 
-    private final Router router;
-    private final Servers servers;
-    private final Guard guard;
+    private final HttpRouter router;
+    private final BackendSelector servers;
+    private final NetworkPolicyCheck guard;
     private final HttpClient client;
     private final Duration bodySilence;
 
     ReverseProxy(
-            Router router, Servers servers, Guard guard, HttpClient client, Duration bodySilence) {
+            HttpRouter router, BackendSelector servers, NetworkPolicyCheck guard, HttpClient client, Duration bodySilence) {
         this.router = router;
         this.servers = servers;
         this.guard = guard;
@@ -48,18 +48,18 @@ final class ReverseProxy extends Handler.Abstract {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
         switch (destination(request)) {
-            case Destination.Refusal(int status, String message) ->
+            case RoutingDecision.Reject(int status, String message) ->
                     Response.writeError(request, response, callback, status, message);
-            case Destination.Redirect redirect -> {
+            case RoutingDecision.Redirect redirect -> {
                 response.setStatus(redirect.status());
                 response.getHeaders().put(HttpHeader.LOCATION, redirect.location());
                 redirect.answer().accept(response.getHeaders());
                 callback.succeeded();
             }
-            case Destination.Forward way -> {
+            case RoutingDecision.Forward way -> {
                 if (ProxiedHeaders.upgrade(request).isEmpty()) {
-                    var timed = new TimedRequest(request, bodySilence);
-                    new Exchange(client, guarded(request), way, timed, response, callback).send();
+                    var timed = new BodyTimeoutRequest(request, bodySilence);
+                    new ProxyExchange(client, guarded(request), way, timed, response, callback).send();
                 } else {
                     upgrade(way, request, response, callback);
                 }
@@ -68,15 +68,15 @@ final class ReverseProxy extends Handler.Abstract {
         return true;
     }
 
-    private Destination destination(Request request) {
+    private RoutingDecision destination(Request request) {
         var uri = request.getHttpURI();
         if (!isPlain(uri.getPath())) {
-            return new Destination.Refusal(
+            return new RoutingDecision.Reject(
                     HttpStatus.BAD_REQUEST_400, "the path has a segment of dots");
         }
         // Jetty has dropped or replaced these bytes, so they cannot be forwarded unchanged.
         if (uri.getFragment() != null || uri.getPathQuery().indexOf(NOT_UTF_8) >= 0) {
-            return new Destination.Refusal(
+            return new RoutingDecision.Reject(
                     HttpStatus.BAD_REQUEST_400,
                     "the request target has a fragment or is not valid UTF-8");
         }
@@ -94,7 +94,7 @@ final class ReverseProxy extends Handler.Abstract {
     }
 
     /** Pods that policies close to this client are as good as gone. */
-    private Servers guarded(Request request) {
+    private BackendSelector guarded(Request request) {
         var from = Request.getRemoteAddr(request);
         return (target, tried) -> {
             var left = new ArrayList<>(tried);
@@ -108,12 +108,12 @@ final class ReverseProxy extends Handler.Abstract {
     }
 
     private void upgrade(
-            Destination.Forward way, Request request, Response response, Callback callback) {
+            RoutingDecision.Forward way, Request request, Response response, Callback callback) {
         var server = guarded(request).choose(way.target(), List.of());
         if (server == null) {
-            Exchange.unavailable(way.target(), request, response, callback);
+            ProxyExchange.unavailable(way.target(), request, response, callback);
         } else {
-            new Upgrade(server, way, request, response, callback).run();
+            new UpgradeExchange(server, way, request, response, callback).run();
         }
     }
 }

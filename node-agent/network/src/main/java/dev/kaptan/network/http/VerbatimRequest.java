@@ -20,14 +20,14 @@ final class VerbatimRequest extends HttpRequest {
     /**
      * @param target path and query, one character for each byte
      */
-    VerbatimRequest(HttpClient client, Server server, String target) {
+    VerbatimRequest(HttpClient client, BackendEndpoint server, String target) {
         super(client, new HttpConversation(), URI.create("http://" + authority(server)));
         int mark = target.indexOf('?');
         this.path = mark < 0 ? target : target.substring(0, mark);
         this.query = mark < 0 ? null : target.substring(mark + 1);
     }
 
-    private static String authority(Server server) {
+    private static String authority(BackendEndpoint server) {
         var address = server.address();
         return (address.contains(":") ? "[" + address + "]" : address) + ":" + server.port();
     }

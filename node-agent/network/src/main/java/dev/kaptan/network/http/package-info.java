@@ -1,6 +1,5 @@
 /**
- * An HTTP proxy on this host that passes requests on to Pods. Where each goes is said by a {@link
- * dev.kaptan.network.http.Router}: of Ingresses, or of Gateways.
+ * An HTTP proxy on this host that passes requests on to Pods. Where each goes is said by a {@link dev.kaptan.network.http.HttpRouter}: of Ingresses, or of Gateways.
  */
 @NullMarked
 package dev.kaptan.network.http;

@@ -1,21 +1,21 @@
 package dev.kaptan.network.ingress;
 
-import dev.kaptan.client.cache.Handler;
 import dev.kaptan.client.cache.Informer;
-import dev.kaptan.client.cache.Informers;
+import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Controllers;
-import dev.kaptan.client.work.Outcome;
-import dev.kaptan.network.complaint.Complaints;
-import dev.kaptan.network.http.Backends;
-import dev.kaptan.network.http.CertificateSecrets;
-import dev.kaptan.network.http.Guard;
-import dev.kaptan.network.http.HostCertificates;
-import dev.kaptan.network.http.LocalPorts;
-import dev.kaptan.network.http.ProxyServer;
-import dev.kaptan.network.proxy.HostServer;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.http.EndpointBalancer;
+import dev.kaptan.network.http.HttpProxyServer;
+import dev.kaptan.network.http.LocalhostPorts;
+import dev.kaptan.network.http.NetworkPolicyCheck;
+import dev.kaptan.network.http.SniKeyManager;
+import dev.kaptan.network.http.TlsSecretCache;
+import dev.kaptan.network.proxy.HostProxyEndpoint;
 import dev.kaptan.network.proxy.ServiceProxy;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -52,28 +52,28 @@ public final class IngressProxy implements AutoCloseable {
     private static final Duration FIRST_LISTS = Duration.ofMillis(50);
 
     /** All changes are one piece of work. */
-    private enum Work {
+    private enum SyncKey {
         ROUTES
     }
 
-    private final Informers informers;
-    private final Certificates certificates;
-    private final Complaints complaints;
+    private final SharedInformers informers;
+    private final IngressCertificates certificates;
+    private final WarningEvents complaints;
     private final ServiceProxy entrance;
-    private final Guard guard;
+    private final NetworkPolicyCheck guard;
     private final Informer<Ingress> ingresses;
-    private final Controller<Work> controller;
-    private volatile Routes routes = Routes.NONE;
+    private final Controller<SyncKey> controller;
+    private volatile IngressRouter routes = IngressRouter.NONE;
 
     /** The Services that Ingresses lead to. */
     private volatile Set<ObjectKey> named = Set.of();
 
-    private @Nullable Watched watched;
-    private @Nullable ProxyServer server;
+    private @Nullable IngressInformers watched;
+    private @Nullable HttpProxyServer server;
 
     /** What is followed from the first Ingress on. */
-    private record Watched(
-            Informer<IngressClass> classes, Informer<Service> services, Backends backends) {}
+    private record IngressInformers(
+            Informer<IngressClass> classes, Informer<Service> services, EndpointBalancer backends) {}
 
     /**
      * @param entrance leads packets to the server
@@ -81,42 +81,42 @@ public final class IngressProxy implements AutoCloseable {
      * @param secrets null serves no HTTPS
      */
     public IngressProxy(
-            Informers informers,
-            @Nullable CertificateSecrets secrets,
-            Controllers controllers,
+            SharedInformers informers,
+            @Nullable TlsSecretCache secrets,
+            ControllerFactory controllers,
             EventRecorder events,
             ServiceProxy entrance,
-            Guard guard) {
+            NetworkPolicyCheck guard) {
         this.informers = informers;
-        this.complaints = new Complaints(events::warning, InstantSource.system());
+        this.complaints = new WarningEvents(events::warning, InstantSource.system());
         this.entrance = entrance;
         this.guard = guard;
         this.ingresses = informers.of(Ingress.class);
         this.controller = controllers.controller("ingress_proxy", 1, work -> follow());
-        this.certificates = new Certificates(secrets, this::wake);
+        this.certificates = new IngressCertificates(secrets, this::wake);
     }
 
     /** Returns at once. */
     public void start() {
-        ingresses.handle(Handler.onAny(ingress -> wake()));
+        ingresses.handle(InformerEventHandler.onAny(ingress -> wake()));
         controller.start();
     }
 
     private void wake() {
-        controller.queue().add(Work.ROUTES);
+        controller.queue().add(SyncKey.ROUTES);
     }
 
-    private Outcome follow() {
+    private ReconcileResult follow() {
         if (!ingresses.synced()) {
-            return Outcome.again(FIRST_LISTS);
+            return ReconcileResult.again(FIRST_LISTS);
         }
         if (ingresses.store().size() == 0) {
             stop();
-            return Outcome.done();
+            return ReconcileResult.done();
         }
         var watches = watch();
         if (!watches.classes().synced() || !watches.services().synced()) {
-            return Outcome.again(FIRST_LISTS);
+            return ReconcileResult.again(FIRST_LISTS);
         }
         var classes = watches.classes().store();
         var served =
@@ -125,10 +125,10 @@ public final class IngressProxy implements AutoCloseable {
                         .toList();
         if (served.isEmpty()) {
             stop();
-            return Outcome.done();
+            return ReconcileResult.done();
         }
-        var owners = HostOwners.of(served);
-        routes = Routes.of(owners);
+        var owners = IngressHostOwnership.of(served);
+        routes = IngressRouter.of(owners);
         if (server == null) {
             server = serve(watches.backends());
         }
@@ -138,12 +138,12 @@ public final class IngressProxy implements AutoCloseable {
         judgeBackends(served, watches.services().store()::get);
         boolean doubts = complaints.end();
         if (!certificates.synced()) {
-            return Outcome.again(FIRST_LISTS);
+            return ReconcileResult.again(FIRST_LISTS);
         }
-        return doubts ? Outcome.again(Complaints.PATIENCE) : Outcome.done();
+        return doubts ? ReconcileResult.again(WarningEvents.PATIENCE) : ReconcileResult.done();
     }
 
-    private void reportConflicts(HostOwners owners) {
+    private void reportConflicts(IngressHostOwnership owners) {
         for (var ingress : owners.ingresses()) {
             var hosts = owners.conflicts(ingress);
             if (!hosts.isEmpty()) {
@@ -160,12 +160,12 @@ public final class IngressProxy implements AutoCloseable {
             List<Ingress> served, Function<ObjectKey, @Nullable Service> services) {
         var leading = new HashSet<ObjectKey>();
         for (var ingress : served) {
-            for (var backend : BackendProblems.backends(ingress)) {
-                var service = BackendProblems.serviceOf(ingress, backend);
+            for (var backend : IngressBackendValidator.backends(ingress)) {
+                var service = IngressBackendValidator.serviceOf(ingress, backend);
                 if (service != null) {
                     leading.add(service);
                 }
-                var problem = BackendProblems.of(ingress, backend, services);
+                var problem = IngressBackendValidator.of(ingress, backend, services);
                 if (problem != null) {
                     complaints.doubt(ingress, "BadBackend", problem);
                 }
@@ -174,23 +174,23 @@ public final class IngressProxy implements AutoCloseable {
         named = Set.copyOf(leading);
     }
 
-    private Watched watch() {
+    private IngressInformers watch() {
         var known = watched;
         if (known == null) {
             known =
-                    new Watched(
+                    new IngressInformers(
                             informers
                                     .of(IngressClass.class)
-                                    .handle(Handler.onAny(ingressClass -> wake())),
+                                    .handle(InformerEventHandler.onAny(ingressClass -> wake())),
                             informers
                                     .of(Service.class)
                                     .handle(
-                                            Handler.onAny(service -> {
+                                            InformerEventHandler.onAny(service -> {
                                                 if (named.contains(ObjectKey.of(service))) {
                                                     wake();
                                                 }
                                             })),
-                            new Backends(informers, new SplittableRandom()));
+                            new EndpointBalancer(informers, new SplittableRandom()));
             watched = known;
         }
         return known;
@@ -211,16 +211,16 @@ public final class IngressProxy implements AutoCloseable {
         return false;
     }
 
-    private ProxyServer serve(Backends backends) {
-        var started = new ProxyServer(backends, guard).listeningAt(entrance.bridgeAddress());
+    private HttpProxyServer serve(EndpointBalancer backends) {
+        var started = new HttpProxyServer(backends, guard).listeningAt(entrance.bridgeAddress());
         int http = started.open(request -> routes.find(request), null);
         int https =
                 started.open(
                         request -> routes.find(request),
-                        new HostCertificates(certificates::identities, Routes::hosts));
+                        new SniKeyManager(certificates::identities, IngressRouter::hosts));
         var ports = Map.of(80, http, 443, https);
-        var addresses = LocalPorts.addresses(ports.keySet());
-        entrance.serve(SERVICE, new HostServer(ports, addresses));
+        var addresses = LocalhostPorts.addresses(ports.keySet());
+        entrance.serve(SERVICE, new HostProxyEndpoint(ports, addresses));
         LOG.info(
                 addresses.isEmpty()
                         ? "Ingresses are served, but not at localhost: another server has port 80"
@@ -235,7 +235,7 @@ public final class IngressProxy implements AutoCloseable {
             server = null;
             entrance.serve(SERVICE, null);
             current.close();
-            certificates.follow(HostOwners.of(List.of()), (ingress, message) -> {});
+            certificates.follow(IngressHostOwnership.of(List.of()), (ingress, message) -> {});
         }
     }
 

@@ -15,7 +15,7 @@ final class InterfaceAddresses implements PodBridge.HostAddresses {
     public Set<String> within(String range) throws IOException {
         return NetworkInterface.networkInterfaces()
                 .filter(each ->
-                        addresses(each).anyMatch(address -> Addresses.isWithin(address, range)))
+                        addresses(each).anyMatch(address -> Ipv4Addresses.isWithin(address, range)))
                 .map(NetworkInterface::getName)
                 .collect(Collectors.toSet());
     }

@@ -84,10 +84,10 @@ final class PodBridge {
     }
 
     /** The rules for the bridges that {@link #prepare} has found. */
-    List<Claim> claims() {
+    List<RuleClaim> claims() {
         return bridges.stream()
-                .filter(_ -> Ipv6Block.isNeeded())
-                .map(name -> new Claim("bridge " + name, List.of(), Set.of(new Ipv6Block(name))))
+                .filter(_ -> Ipv6DropChain.isNeeded())
+                .map(name -> new RuleClaim("bridge " + name, List.of(), Set.of(new Ipv6DropChain(name))))
                 .toList();
     }
 

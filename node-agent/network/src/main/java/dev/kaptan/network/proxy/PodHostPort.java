@@ -21,19 +21,19 @@ public record PodHostPort(
         int podPort) {
 
     /** None for IPv6 addresses. */
-    List<Claim> claims() {
+    List<RuleClaim> claims() {
         boolean everywhere = hostAddress == null || hostAddress.equals("0.0.0.0");
-        if (!Addresses.isAddress(podAddress)
-                || (hostAddress != null && !Addresses.isAddress(hostAddress))) {
+        if (!Ipv4Addresses.isAddress(podAddress)
+                || (hostAddress != null && !Ipv4Addresses.isAddress(hostAddress))) {
             return List.of();
         }
         var element =
-                new Element(
+                new NftElement(
                         everywhere ? "host_ports" : "bound_host_ports",
                         (everywhere ? "" : hostAddress + " . ") + protocol + " . " + hostPort,
                         podAddress + " . " + podPort);
         return List.of(
-                new Claim(element.set() + " " + element.key(), List.of(element), Set.of()),
-                Claim.shared(Element.of("hairpin", podAddress + " . " + podAddress)));
+                new RuleClaim(element.set() + " " + element.key(), List.of(element), Set.of()),
+                RuleClaim.shared(NftElement.of("hairpin", podAddress + " . " + podAddress)));
     }
 }

@@ -51,7 +51,7 @@ public record ProxySettings(
 
     /** The host's address on the Pod bridge: the first one of the Pod network. */
     public String bridgeAddress() {
-        return Addresses.text(Addresses.number(Addresses.first(podNetwork)) + 1);
+        return Ipv4Addresses.text(Ipv4Addresses.number(Ipv4Addresses.first(podNetwork)) + 1);
     }
 
     /** Whether a node port that the agent serves itself accepts connections at a local address. */
@@ -69,7 +69,7 @@ public record ProxySettings(
     }
 
     private static void requireRange(String name, String range) {
-        if (!Addresses.isRange(range)) {
+        if (!Ipv4Addresses.isRange(range)) {
             throw new IllegalArgumentException(
                     name + " must be a range such as 10.244.0.0/16, is " + range);
         }

@@ -18,7 +18,7 @@ public interface RuleSource {
                 }
 
                 @Override
-                public Map<String, List<Claim>> changes() {
+                public Map<String, List<RuleClaim>> changes() {
                     return Map.of();
                 }
             };
@@ -32,5 +32,5 @@ public interface RuleSource {
     boolean ready();
 
     /** What changed since the last call: all claims of an owner, none where it is gone. */
-    Map<String, List<Claim>> changes();
+    Map<String, List<RuleClaim>> changes();
 }

@@ -22,13 +22,13 @@ import java.util.function.Predicate;
 final class ServiceEndpoints {
 
     /** Which endpoints remain where a port has too many, the most useful first. */
-    private enum Rank {
+    private enum EndpointRank {
         LOCAL,
         NEAR,
         READY,
         OTHER;
 
-        static Rank of(Endpoint endpoint) {
+        static EndpointRank of(ProxyEndpoint endpoint) {
             if (!endpoint.ready()) {
                 return OTHER;
             }
@@ -46,15 +46,15 @@ final class ServiceEndpoints {
     }
 
     /** A port of one slice; the endpoints have no port yet. */
-    private record Source(int port, Map<Rank, List<Endpoint>> endpoints) {}
+    private record SlicePort(int port, Map<EndpointRank, List<ProxyEndpoint>> endpoints) {}
 
-    private final Map<PortName, List<Source>> sources = new HashMap<>();
+    private final Map<PortName, List<SlicePort>> sources = new HashMap<>();
 
     /**
      * @param accepted the addresses that the Service may have as endpoints
      */
     ServiceEndpoints(
-            Collection<EndpointSlice> slices, Topology topology, Predicate<String> accepted) {
+            Collection<EndpointSlice> slices, TopologyHints topology, Predicate<String> accepted) {
         var near =
                 topology.near(
                         slices.stream().flatMap(slice -> slice.getEndpoints().stream()).toList());
@@ -63,33 +63,33 @@ final class ServiceEndpoints {
                 add(
                         slice,
                         slice.getEndpoints().stream()
-                                .filter(each -> Addresses.isAddress(each.getAddresses().getFirst()))
+                                .filter(each -> Ipv4Addresses.isAddress(each.getAddresses().getFirst()))
                                 .map(each -> endpoint(each, topology, near.test(each)))
                                 .filter(each -> accepted.test(each.address()))
-                                .collect(groupingBy(Rank::of)));
+                                .collect(groupingBy(EndpointRank::of)));
             }
         }
     }
 
-    private void add(EndpointSlice slice, Map<Rank, List<Endpoint>> endpoints) {
+    private void add(EndpointSlice slice, Map<EndpointRank, List<ProxyEndpoint>> endpoints) {
         for (var port : slice.getPorts()) {
             if (port.getPort() != null) {
                 sources.computeIfAbsent(
                                 PortName.of(port.getName(), port.getProtocol()),
                                 _ -> new ArrayList<>())
-                        .add(new Source(port.getPort(), endpoints));
+                        .add(new SlicePort(port.getPort(), endpoints));
             }
         }
     }
 
-    private static Endpoint endpoint(
+    private static ProxyEndpoint endpoint(
             io.fabric8.kubernetes.api.model.discovery.v1.Endpoint endpoint,
-            Topology topology,
+            TopologyHints topology,
             boolean near) {
         var conditions = requireNonNullElse(endpoint.getConditions(), new EndpointConditions());
         boolean ready = !Boolean.FALSE.equals(conditions.getReady());
         boolean serving = requireNonNullElse(conditions.getServing(), ready);
-        return new Endpoint(
+        return new ProxyEndpoint(
                 endpoint.getAddresses().getFirst(),
                 0,
                 ready,
@@ -108,11 +108,11 @@ final class ServiceEndpoints {
      *
      * @param onExcess called if there are more
      */
-    List<Endpoint> of(
+    List<ProxyEndpoint> of(
             @Nullable String name, @Nullable String protocol, int limit, Runnable onExcess) {
-        var found = new LinkedHashSet<Endpoint>();
+        var found = new LinkedHashSet<ProxyEndpoint>();
         int left = limit;
-        for (var rank : Rank.values()) {
+        for (var rank : EndpointRank.values()) {
             for (var source : sources.getOrDefault(PortName.of(name, protocol), List.of())) {
                 var some = source.endpoints().getOrDefault(rank, List.of());
                 if (some.size() > left) {
@@ -123,6 +123,6 @@ final class ServiceEndpoints {
                 left -= some.size();
             }
         }
-        return found.stream().sorted(Comparator.comparing(Endpoint::target)).toList();
+        return found.stream().sorted(Comparator.comparing(ProxyEndpoint::target)).toList();
     }
 }

@@ -1,15 +1,15 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.network.event.WarningEvents;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.cache.Handler;
-import dev.kaptan.client.cache.Informer;
-import dev.kaptan.client.cache.Informers;
-import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.work.Controller;
-import dev.kaptan.client.work.Controllers;
-import dev.kaptan.client.work.Outcome;
-import dev.kaptan.network.complaint.Complaints;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -52,26 +52,26 @@ public final class ServiceProxy implements AutoCloseable {
     private static final Duration LONGEST_TRUST = Duration.ofMinutes(1);
 
     /** All changes are one piece of work: a burst of them costs one transaction. */
-    private enum Work {
+    private enum SyncKey {
         RULES
     }
 
     private final ProxySettings settings;
-    private final RuleKeeper rules;
+    private final RuleSyncer rules;
     private final PodBridge bridge;
-    private final EngineFirewall firewall;
-    private final ServiceRoutes routes;
-    private final ServicePorts ports;
+    private final DockerUserChainRule firewall;
+    private final ServiceCidrRoutes routes;
+    private final ServicePortReader ports;
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
-    private final Controller<Work> controller;
+    private final Controller<SyncKey> controller;
     private final Set<ObjectKey> changed = new HashSet<>();
-    private final Map<String, List<Claim>> changedHostPorts = new ConcurrentHashMap<>();
+    private final Map<String, List<RuleClaim>> changedHostPorts = new ConcurrentHashMap<>();
     private final RuleSource others;
-    private final HealthChecks health;
-    private final MachinePorts machine = new MachinePorts();
-    private final Refusals refusals;
-    private final Rounds rounds = new Rounds();
+    private final ServiceHealthServer health;
+    private final HostListeningPorts machine = new HostListeningPorts();
+    private final ServiceAddressWarnings refusals;
+    private final SyncBarrier rounds = new SyncBarrier();
     private final Timer writes;
     private final CountDownLatch tried = new CountDownLatch(1);
     private final AtomicBoolean tableLost = new AtomicBoolean();
@@ -85,30 +85,30 @@ public final class ServiceProxy implements AutoCloseable {
 
     private ServiceProxy(
             ProxySettings settings,
-            Informers informers,
-            Controllers controllers,
-            RuleKeeper rules,
+            SharedInformers informers,
+            ControllerFactory controllers,
+            RuleSyncer rules,
             PodBridge bridge,
-            EngineFirewall firewall,
+            DockerUserChainRule firewall,
             RuleSource others,
             Supplier<String> zone,
-            ServiceRoutes routes,
-            Complaints complaints) {
+            ServiceCidrRoutes routes,
+            WarningEvents complaints) {
         this.settings = settings;
         this.rules = rules;
-        this.health = new HealthChecks(settings::acceptsAt);
+        this.health = new ServiceHealthServer(settings::acceptsAt);
         this.bridge = bridge;
         this.firewall = firewall;
         this.others = others;
         this.routes = routes;
-        this.ports = new ServicePorts(settings, zone);
+        this.ports = new ServicePortReader(settings, zone);
         this.services = informers.of(Service.class);
-        this.slices = informers.of(EndpointSlice.class).index(ServiceSlices.INDEX);
+        this.slices = informers.of(EndpointSlice.class).index(EndpointSliceIndex.INDEX);
         this.refusals =
-                new Refusals(
+                new ServiceAddressWarnings(
                         complaints, (namespace, name) -> services.store().get(namespace, name));
         this.controller = controllers.controller("service_proxy", 1, work -> synchronize());
-        this.writes = ProxyMeters.writes(controllers.meters());
+        this.writes = ProxyMetrics.writes(controllers.meters());
     }
 
     /**
@@ -120,23 +120,23 @@ public final class ServiceProxy implements AutoCloseable {
      */
     public static ServiceProxy on(
             HostAccess host,
-            FlowTable flows,
+            Conntrack flows,
             ProxySettings settings,
-            Informers informers,
-            Controllers controllers,
+            SharedInformers informers,
+            ControllerFactory controllers,
             RuleSource others,
             Supplier<String> zone,
-            Complaints complaints) {
+            WarningEvents complaints) {
         return new ServiceProxy(
                 settings,
                 informers,
                 controllers,
-                new RuleKeeper(new RuleTable(settings), host, flows),
+                new RuleSyncer(new NftScriptWriter(settings), host, flows),
                 new PodBridge(new InterfaceAddresses(), host),
-                EngineFirewall.ofServices(host, settings.table(), settings.podNetwork()),
+                DockerUserChainRule.ofServices(host, settings.table(), settings.podNetwork()),
                 others,
                 zone,
-                new ServiceRoutes(host, settings.networks()),
+                new ServiceCidrRoutes(host, settings.networks()),
                 complaints);
     }
 
@@ -149,9 +149,9 @@ public final class ServiceProxy implements AutoCloseable {
     public static void remove(
             HostAccess host, String table, String podNetwork, List<String> serviceNetworks)
             throws IOException, InterruptedException {
-        new ServiceRoutes(host, serviceNetworks).remove();
-        EngineFirewall.ofServices(host, table, podNetwork).forget();
-        host.changeRules(RuleTable.remove(table));
+        new ServiceCidrRoutes(host, serviceNetworks).remove();
+        DockerUserChainRule.ofServices(host, table, podNetwork).forget();
+        host.changeRules(NftScriptWriter.remove(table));
     }
 
     /** Where servers of this host listen for Pods; see {@link #serve}. */
@@ -161,17 +161,17 @@ public final class ServiceProxy implements AutoCloseable {
 
     /** Returns at once; rules are written when all Services are known. */
     public void start() {
-        services.handle(Handler.onAny(service -> wake(ObjectKey.of(service))));
+        services.handle(InformerEventHandler.onAny(service -> wake(ObjectKey.of(service))));
         slices.handle(
-                Handler.onAny(slice -> {
-                    var service = ServiceSlices.serviceOf(slice);
+                InformerEventHandler.onAny(slice -> {
+                    var service = EndpointSliceIndex.serviceOf(slice);
                     if (service != null) {
                         wake(service);
                     }
                 }));
-        others.start(() -> controller.queue().add(Work.RULES));
+        others.start(() -> controller.queue().add(SyncKey.RULES));
         controller.start();
-        controller.queue().add(Work.RULES);
+        controller.queue().add(SyncKey.RULES);
     }
 
     /**
@@ -179,7 +179,7 @@ public final class ServiceProxy implements AutoCloseable {
      *
      * @param server null if it has ended
      */
-    public void serve(ObjectKey service, @Nullable HostServer server) {
+    public void serve(ObjectKey service, @Nullable HostProxyEndpoint server) {
         ports.serve(service, server);
         wake(service);
     }
@@ -192,20 +192,20 @@ public final class ServiceProxy implements AutoCloseable {
     public void hostPorts(String podUid, List<PodHostPort> ports) {
         changedHostPorts.put(
                 podUid, ports.stream().flatMap(port -> port.claims().stream()).toList());
-        controller.queue().add(Work.RULES);
+        controller.queue().add(SyncKey.RULES);
     }
 
     private void wake(ObjectKey service) {
         synchronized (changed) {
             changed.add(service);
         }
-        controller.queue().add(Work.RULES);
+        controller.queue().add(SyncKey.RULES);
     }
 
-    private Outcome synchronize() throws IOException, InterruptedException {
+    private ReconcileResult synchronize() throws IOException, InterruptedException {
         boolean complete = others.ready();
         if (!services.synced() || !slices.synced() || !(complete || works)) {
-            return Outcome.again(FIRST_LISTS);
+            return ReconcileResult.again(FIRST_LISTS);
         }
         long round = rounds.begin();
         long begun = System.nanoTime();
@@ -218,7 +218,7 @@ public final class ServiceProxy implements AutoCloseable {
             changedHostPorts.remove(uid, claims);
         });
         var listening = machine.read();
-        rules.replace("/machine", MachinePorts.claims(listening));
+        rules.replace("/machine", HostListeningPorts.claims(listening));
         refusals.tell(rules.book(), listening);
         bridge.prepare(settings.podNetwork());
         rules.replace("/bridges", bridge.claims());
@@ -241,7 +241,7 @@ public final class ServiceProxy implements AutoCloseable {
         } catch (IOException e) {
             tellOnce(String.valueOf(e.getMessage()));
             works = false;
-            return Outcome.retry();
+            return ReconcileResult.retry();
         } finally {
             writes.record(System.nanoTime() - begun, TimeUnit.NANOSECONDS);
             tried.countDown();
@@ -249,7 +249,7 @@ public final class ServiceProxy implements AutoCloseable {
                 rounds.end(round);
             }
         }
-        return Outcome.again(complete ? LONGEST_TRUST : LATER_LISTS);
+        return ReconcileResult.again(complete ? LONGEST_TRUST : LATER_LISTS);
     }
 
     /**
@@ -259,7 +259,7 @@ public final class ServiceProxy implements AutoCloseable {
     public void prepareBridge() throws InterruptedException {
         try {
             if (bridge.prepare(settings.podNetwork())) {
-                controller.queue().add(Work.RULES);
+                controller.queue().add(SyncKey.RULES);
             }
         } catch (IOException e) {
             LOG.debug("the bridge of the Pods is left to the next round", e);
@@ -273,14 +273,14 @@ public final class ServiceProxy implements AutoCloseable {
      */
     public boolean settle() throws InterruptedException {
         long round = rounds.ask();
-        controller.queue().add(Work.RULES);
+        controller.queue().add(SyncKey.RULES);
         return rounds.await(round, FIRST_ATTEMPT) && works;
     }
 
     /** Writes the whole table again, after something has removed it. Returns at once. */
     public void restore() {
         tableLost.set(true);
-        controller.queue().add(Work.RULES);
+        controller.queue().add(SyncKey.RULES);
     }
 
     /** Whether the last attempt to write the rules succeeded. Does not wait. */
@@ -313,7 +313,7 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     /** One that cannot be understood has no rules; all others get theirs. */
-    private List<Claim> claimsOrNone(ObjectKey service) {
+    private List<RuleClaim> claimsOrNone(ObjectKey service) {
         try {
             return claims(service);
         } catch (RuntimeException e) {
@@ -322,7 +322,7 @@ public final class ServiceProxy implements AutoCloseable {
         }
     }
 
-    private List<Claim> claims(ObjectKey key) {
+    private List<RuleClaim> claims(ObjectKey key) {
         var service = services.store().get(key);
         refusals.follow(key, service == null ? List.of() : ports.refused(service));
         var warnings = new ArrayList<String>();
@@ -331,7 +331,7 @@ public final class ServiceProxy implements AutoCloseable {
             health.follow(key, 0, 0);
             return List.of();
         }
-        var all = ports.of(service, ServiceSlices.of(slices, key), warnings::add);
+        var all = ports.of(service, EndpointSliceIndex.of(slices, key), warnings::add);
         refusals.exceeds(key, warnings);
         var port = service.getSpec().getHealthCheckNodePort();
         health.follow(
@@ -341,11 +341,11 @@ public final class ServiceProxy implements AutoCloseable {
                         all.stream()
                                 .flatMap(each -> each.endpoints().stream())
                                 .filter(endpoint -> endpoint.ready() && endpoint.local())
-                                .map(Endpoint::address)
+                                .map(ProxyEndpoint::address)
                                 .distinct()
                                 .count());
         var made = requireNonNullElse(service.getMetadata().getCreationTimestamp(), "");
-        var kept = key.equals(ServicePorts.SERVERS) ? ServiceRules.keep(all) : List.<Claim>of();
+        var kept = key.equals(ServicePortReader.SERVERS) ? ServiceRules.keep(all) : List.<RuleClaim>of();
         return Stream.of(ServiceRules.of(all), kept, ports.server(key).claims(bridgeAddress()))
                 .flatMap(List::stream)
                 .map(claim -> claim.since(made))

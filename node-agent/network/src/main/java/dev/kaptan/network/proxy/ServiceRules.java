@@ -10,7 +10,7 @@ final class ServiceRules {
 
     private ServiceRules() {}
 
-    static List<Claim> of(List<ServicePort> ports) {
+    static List<RuleClaim> of(List<ServicePortInfo> ports) {
         return ports.stream().flatMap(ServiceRules::of).distinct().toList();
     }
 
@@ -18,7 +18,7 @@ final class ServiceRules {
      * Keeps the endpoints of a Service from all others, which could take them as external
      * addresses: machines reach the API servers by their own addresses.
      */
-    static List<Claim> keep(List<ServicePort> ports) {
+    static List<RuleClaim> keep(List<ServicePortInfo> ports) {
         return ports.stream()
                 .flatMap(port ->
                         port.endpoints().stream()
@@ -28,35 +28,35 @@ final class ServiceRules {
                                                         endpoint.address(),
                                                         port.protocol(),
                                                         endpoint.port())))
-                .map(id -> new Claim(id, List.of(), Set.of()))
+                .map(id -> new RuleClaim(id, List.of(), Set.of()))
                 .toList();
     }
 
-    private static Stream<Claim> of(ServicePort port) {
-        var claims = new ArrayList<Claim>();
+    private static Stream<RuleClaim> of(ServicePortInfo port) {
+        var claims = new ArrayList<RuleClaim>();
         port.clusterAddresses()
                 .forEach(address -> {
-                    claims.add(Claim.shared(Element.of("cluster_addresses", address)));
-                    claims.add(Frontend.ofCluster(address, port));
+                    claims.add(RuleClaim.shared(NftElement.of("cluster_addresses", address)));
+                    claims.add(ServiceFrontend.ofCluster(address, port));
                 });
-        port.externalAddresses().forEach(address -> claims.add(Frontend.ofExternal(address, port)));
-        port.balancerAddresses().forEach(address -> claims.add(Frontend.ofBalancer(address, port)));
+        port.externalAddresses().forEach(address -> claims.add(ServiceFrontend.ofExternal(address, port)));
+        port.balancerAddresses().forEach(address -> claims.add(ServiceFrontend.ofBalancer(address, port)));
         if (port.nodePort() != 0) {
-            claims.add(Frontend.ofNodePort(port));
+            claims.add(ServiceFrontend.ofNodePort(port));
         }
         port.usable().forEach(endpoint -> claims.addAll(shared(endpoint, port.protocol())));
         port.usableHere().forEach(endpoint -> claims.addAll(shared(endpoint, port.protocol())));
         return claims.stream();
     }
 
-    private static List<Claim> shared(Endpoint endpoint, String protocol) {
-        var claims = new ArrayList<Claim>();
+    private static List<RuleClaim> shared(ProxyEndpoint endpoint, String protocol) {
+        var claims = new ArrayList<RuleClaim>();
         var address = endpoint.address();
         if (endpoint.local()) {
-            claims.add(Claim.shared(Element.of("hairpin", address + " . " + address)));
+            claims.add(RuleClaim.shared(NftElement.of("hairpin", address + " . " + address)));
         }
         if (protocol.equals("udp")) {
-            claims.add(Claim.shared(new Element("flows", address, FlowMark.of(address))));
+            claims.add(RuleClaim.shared(new NftElement("flows", address, ConntrackMark.of(address))));
         }
         return claims;
     }

@@ -1,6 +1,6 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.service.concurrent.WaitingThreads;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ public final class TableProbe implements AutoCloseable {
      * @param onLoss called when it is expected and missing
      */
     public void start(BooleanSupplier expected, Runnable onLoss) {
-        WaitingThreads.builder().name("table-probe").start(() -> run(expected, onLoss));
+        BlockingIoThreads.builder().name("table-probe").start(() -> run(expected, onLoss));
     }
 
     /** The rule that the probe looks for, in an output chain. */
@@ -60,7 +60,7 @@ public final class TableProbe implements AutoCloseable {
 
     /** Differs between the clusters of one host. */
     private static String address(String table) {
-        return Addresses.text(0x7f80_0000 | (table.hashCode() & 0x003f_ffff));
+        return Ipv4Addresses.text(0x7f80_0000 | (table.hashCode() & 0x003f_ffff));
     }
 
     private void run(BooleanSupplier expected, Runnable onLoss) {

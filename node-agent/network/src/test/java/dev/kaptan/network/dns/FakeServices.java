@@ -1,7 +1,7 @@
 package dev.kaptan.network.dns;
 
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.network.proxy.ServiceSlices;
+import dev.kaptan.network.proxy.EndpointSliceIndex;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.util.ArrayList;
 import java.util.List;
 
-final class FakeServices implements Services {
+final class FakeServices implements ServiceLookup {
 
     private final List<Service> services;
     private final List<EndpointSlice> slices;
@@ -41,7 +41,7 @@ final class FakeServices implements Services {
     @Override
     public List<EndpointSlice> slicesOf(Service service) {
         return slices.stream()
-                .filter(slice -> ObjectKey.of(service).equals(ServiceSlices.serviceOf(slice)))
+                .filter(slice -> ObjectKey.of(service).equals(EndpointSliceIndex.serviceOf(slice)))
                 .toList();
     }
 

@@ -1,15 +1,15 @@
 package dev.kaptan.network.gateway;
 
+import dev.kaptan.client.gateway.GatewayReferenceResolver;
+import dev.kaptan.client.gateway.ResolvedGateway;
+import dev.kaptan.client.gateway.ResolvedRoute;
+import dev.kaptan.network.http.BackendEndpoint;
+import dev.kaptan.network.http.HttpProxyServer;
+import dev.kaptan.network.http.ServiceBackend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.client.gateway.GatewayPlan;
-import dev.kaptan.client.gateway.References;
-import dev.kaptan.client.gateway.RoutePlan;
-import dev.kaptan.network.http.ProxyServer;
-import dev.kaptan.network.http.Server;
-import dev.kaptan.network.http.Target;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -51,8 +51,8 @@ class GatewayTrafficTest {
                     .endSpec()
                     .build();
 
-    private final ProxyServer proxy =
-            new ProxyServer(GatewayTrafficTest::choose, (from, to, port) -> true);
+    private final HttpProxyServer proxy =
+            new HttpProxyServer(GatewayTrafficTest::choose, (from, to, port) -> true);
 
     @BeforeAll
     static void start() throws Exception {
@@ -114,17 +114,17 @@ class GatewayTrafficTest {
         proxy.close();
     }
 
-    private static Server choose(Target target, List<Server> tried) {
+    private static BackendEndpoint choose(ServiceBackend target, List<BackendEndpoint> tried) {
         var server = SERVERS.get(target.service().name());
         return server == null || !tried.isEmpty()
                 ? null
-                : new Server("127.0.0.1", server.getAddress().getPort());
+                : new BackendEndpoint("127.0.0.1", server.getAddress().getPort());
     }
 
     /** The port of a Gateway with these listeners and routes. */
     private int serve(String listeners, String... routes) {
         var references =
-                new References(
+                new GatewayReferenceResolver(
                         List.of(),
                         key -> SERVERS.containsKey(key.name()) ? SERVICE : null,
                         namespace -> Map.of());
@@ -154,12 +154,12 @@ class GatewayTrafficTest {
                                                         Arrays.asList(routes).indexOf(spec),
                                                         spec.indent(2)),
                                         HTTPRoute.class))
-                        .map(route -> RoutePlan.of(route, references))
-                        .sorted(PortRoutes.BY_AGE)
+                        .map(route -> ResolvedRoute.of(route, references))
+                        .sorted(GatewayPortRouter.BY_AGE)
                         .toList();
         var ports =
-                PortRoutes.of(
-                        GatewayPlan.of(gateway, references), plans, references, bound -> bound - 1);
+                GatewayPortRouter.of(
+                        ResolvedGateway.of(gateway, references), plans, references, bound -> bound - 1);
         return proxy.open(ports.get(8080), null);
     }
 
@@ -257,7 +257,7 @@ class GatewayTrafficTest {
 
     @Test
     void aListenerTakesARouteOnceHoweverOftenItIsReferredTo() {
-        var references = new References(List.of(), key -> null, namespace -> Map.of());
+        var references = new GatewayReferenceResolver(List.of(), key -> null, namespace -> Map.of());
         var gateway =
                 Serialization.unmarshal(
                         """
@@ -280,7 +280,7 @@ class GatewayTrafficTest {
                         spec: {parentRefs: [{name: g}, {name: g}, {name: g, sectionName: one}]}
                         """,
                         HTTPRoute.class);
-        assertThat(PortRoutes.taken(route, GatewayPlan.of(gateway, references), references))
+        assertThat(GatewayPortRouter.taken(route, ResolvedGateway.of(gateway, references), references))
                 .extracting(hosts -> hosts.listener().listener().getName())
                 .containsExactly("one", "two");
     }

@@ -1,11 +1,11 @@
 package dev.kaptan.network.http;
 
+import dev.kaptan.client.cache.ObjectKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.client.cache.ObjectKey;
 
 import org.eclipse.jetty.server.Request;
 import org.junit.jupiter.api.AfterEach;
@@ -30,7 +30,7 @@ class RequestTargetTest {
     private static final String UPGRADE = "Connection: Upgrade, close\r\nUpgrade: websocket\r\n";
 
     private ServerSocket backend;
-    private ProxyServer proxy;
+    private HttpProxyServer proxy;
     private int port;
     private volatile String rewrite;
     private volatile String matched;
@@ -40,8 +40,8 @@ class RequestTargetTest {
     void start() throws IOException {
         backend = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::serve);
-        var server = new Server("127.0.0.1", backend.getLocalPort());
-        proxy = new ProxyServer((target, tried) -> server, (from, to, number) -> true);
+        var server = new BackendEndpoint("127.0.0.1", backend.getLocalPort());
+        proxy = new HttpProxyServer((target, tried) -> server, (from, to, number) -> true);
         port = proxy.open(this::route, null);
     }
 
@@ -51,10 +51,10 @@ class RequestTargetTest {
         backend.close();
     }
 
-    private Destination route(Request request) {
+    private RoutingDecision route(Request request) {
         matched = bytes(request.getHttpURI().getPathQuery());
-        var target = new Target(new ObjectKey("default", "web"), null, 80);
-        return new Destination.Forward(target, rewrite, headers -> {}, headers -> {}, null, null);
+        var target = new ServiceBackend(new ObjectKey("default", "web"), null, 80);
+        return new RoutingDecision.Forward(target, rewrite, headers -> {}, headers -> {}, null, null);
     }
 
     /** The proxy's pool may open a connection and leave it idle, which must not block others. */

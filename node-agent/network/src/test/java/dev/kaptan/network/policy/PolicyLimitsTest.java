@@ -20,11 +20,11 @@ class PolicyLimitsTest {
 
     private final List<String> rejections = new ArrayList<>();
 
-    private Policy egress(String rules) {
+    private ParsedNetworkPolicy egress(String rules) {
         var yaml =
                 "{metadata: {namespace: a}, spec: {policyTypes: [Egress], egress: [%s]}}"
                         .formatted(rules);
-        return Policy.of(
+        return ParsedNetworkPolicy.of(
                 Serialization.unmarshal("---\n" + yaml, NetworkPolicy.class), rejections::add);
     }
 
@@ -52,9 +52,9 @@ class PolicyLimitsTest {
                                         repeat(250, "{port: p#}")));
 
         assertThat(rejections).isEmpty();
-        assertThat(policy.allowed().get(Way.LEAVING))
+        assertThat(policy.allowed().get(Direction.LEAVING))
                 .singleElement()
-                .satisfies(rule -> assertThat(rule.matches(Way.LEAVING)).hasSize(8));
+                .satisfies(rule -> assertThat(rule.matches(Direction.LEAVING)).hasSize(8));
     }
 
     @ParameterizedTest
@@ -71,13 +71,13 @@ class PolicyLimitsTest {
                     """)
     void aPolicyAboveALimitIsolatesItsPodsAndAllowsNothing(
             String frame, String element, int limit) {
-        assertThat(egress(frame.formatted(repeat(limit, element))).allowed().get(Way.LEAVING))
+        assertThat(egress(frame.formatted(repeat(limit, element))).allowed().get(Direction.LEAVING))
                 .isNotEmpty();
         assertThat(rejections).isEmpty();
 
         var policy = egress(frame.formatted(repeat(limit + 1, element)));
 
-        assertThat(policy.allowed()).isEqualTo(Map.of(Way.LEAVING, List.of()));
+        assertThat(policy.allowed()).isEqualTo(Map.of(Direction.LEAVING, List.of()));
         assertThat(rejections).singleElement().asString().endsWith("the limit is " + limit);
     }
 
@@ -85,6 +85,6 @@ class PolicyLimitsTest {
     void aRuleWithOnlyIpv6PeersAllowsNobody() {
         var policy = egress("{to: [{ipBlock: {cidr: '::/0'}}]}");
 
-        assertThat(policy.allowed().get(Way.LEAVING).getFirst().matches(Way.LEAVING)).isEmpty();
+        assertThat(policy.allowed().get(Direction.LEAVING).getFirst().matches(Direction.LEAVING)).isEmpty();
     }
 }

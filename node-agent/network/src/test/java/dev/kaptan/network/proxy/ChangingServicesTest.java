@@ -1,10 +1,10 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.client.cache.ObjectKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.client.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /** What becomes of open connections, flows and clients while a Service changes. */
-@NeedsNetworks
+@RequiresNetworkNamespaces
 class ChangingServicesTest {
 
     private static final ProxySettings SETTINGS =
@@ -42,12 +42,12 @@ class ChangingServicesTest {
     private static final String NONE = "no endpoints";
     private static final String UNREACHABLE = "Network is unreachable";
 
-    private static Lab lab;
-    private RuleKeeper keeper;
+    private static TestNetwork lab;
+    private RuleSyncer keeper;
 
     @BeforeAll
     static void setUp() throws Exception {
-        lab = new Lab();
+        lab = new TestNetwork();
     }
 
     @AfterAll
@@ -57,18 +57,18 @@ class ChangingServicesTest {
 
     @BeforeEach
     void start() {
-        keeper = new RuleKeeper(new RuleTable(SETTINGS), new LocalHost(), new KernelFlows());
+        keeper = new RuleSyncer(new NftScriptWriter(SETTINGS), new LocalHostAccess(), new NetlinkConntrack());
     }
 
     private void serve(String setUp) throws Exception {
-        var scenario = new Scenario(1, setUp);
+        var scenario = new ServiceScenario(1, setUp);
         write(scenario.service(), List.of(scenario.slice()));
     }
 
     private void write(Service service, List<EndpointSlice> slices) throws Exception {
         keeper.replace(
                 "default/s1",
-                ServiceRules.of(new ServicePorts(SETTINGS, () -> "").of(service, slices, _ -> {})));
+                ServiceRules.of(new ServicePortReader(SETTINGS, () -> "").of(service, slices, _ -> {})));
         lab.node.call(() -> {
             keeper.write();
             return null;
@@ -89,12 +89,12 @@ class ChangingServicesTest {
             throws Exception {
         serve(words(before));
         try (var socket = lab.pod.call(() -> new DatagramSocket())) {
-            var answer = Client.exchange(socket, "10.96.1.1", 80);
+            var answer = EchoClient.exchange(socket, "10.96.1.1", 80);
             assertThat(answer).startsWith(first);
 
             serve(words(after));
 
-            assertThat(Client.exchange(socket, "10.96.1.1", 80)).startsWith(then);
+            assertThat(EchoClient.exchange(socket, "10.96.1.1", 80)).startsWith(then);
         }
     }
 
@@ -117,12 +117,12 @@ class ChangingServicesTest {
         try (var socket = client.call(() -> new DatagramSocket())) {
             socket.setSoTimeout(700);
             for (int i = 0; i < 2; i++) {
-                assertThat(Client.exchange(socket, address, port))
-                        .isIn(Client.REFUSED, Client.TIME_OUT);
+                assertThat(EchoClient.exchange(socket, address, port))
+                        .isIn(EchoClient.REFUSED, EchoClient.TIME_OUT);
             }
             serve(ONE);
             socket.setSoTimeout(30_000);
-            assertThat(Client.exchange(socket, address, port)).startsWith("p1");
+            assertThat(EchoClient.exchange(socket, address, port)).startsWith("p1");
         }
     }
 
@@ -130,7 +130,7 @@ class ChangingServicesTest {
     @ParameterizedTest
     @ValueSource(strings = {"perl", "python3"})
     void programsOfTheHostMakeTheKernelForgetFlows(String program) throws Exception {
-        var host = new LocalHost();
+        var host = new LocalHostAccess();
         var some =
                 new HostAccess() {
                     @Override
@@ -147,7 +147,7 @@ class ChangingServicesTest {
                     @Override
                     public void setSwitch(Path file, boolean on) {}
                 };
-        keeper = new RuleKeeper(new RuleTable(SETTINGS), some, new ProgramFlows(some));
+        keeper = new RuleSyncer(new NftScriptWriter(SETTINGS), some, new ScriptConntrack(some));
         aFlowFollowsItsService(
                 "1 ready endpoint on this node",
                 "p1",
@@ -164,10 +164,10 @@ class ChangingServicesTest {
     void aFlowKeepsItsEndpointWhenOthersComeAndGo() throws Exception {
         serve(TWO);
         try (var socket = lab.pod.call(() -> new DatagramSocket())) {
-            var first = Client.exchange(socket, "10.96.1.1", 80);
+            var first = EchoClient.exchange(socket, "10.96.1.1", 80);
             for (var change : List.of("2 ready endpoints; on the other node", TWO)) {
                 serve(change);
-                assertThat(Client.exchange(socket, "10.96.1.1", 80)).isEqualTo(first);
+                assertThat(EchoClient.exchange(socket, "10.96.1.1", 80)).isEqualTo(first);
             }
         }
     }
@@ -188,8 +188,8 @@ class ChangingServicesTest {
                 socket.getOutputStream().write('?');
                 assertThat(answers.readLine()).isEqualTo(first);
             }
-            assertThat(new Client(lab.pod, null).ask("tcp", "10.96.1.1", 80))
-                    .isEqualTo(Client.REFUSED);
+            assertThat(new EchoClient(lab.pod, null).ask("tcp", "10.96.1.1", 80))
+                    .isEqualTo(EchoClient.REFUSED);
         }
     }
 
@@ -200,13 +200,13 @@ class ChangingServicesTest {
             serve(change);
             for (var protocol : List.of("tcp", "udp")) {
                 for (var target : List.of("10.96.1.1", "172.30.1.1", "172.30.2.1")) {
-                    assertThat(new Client(lab.pod, null).ask(protocol, target, 80))
+                    assertThat(new EchoClient(lab.pod, null).ask(protocol, target, 80))
                             .as(change + " by " + protocol)
-                            .startsWith(change.equals(NONE) ? Client.REFUSED : "p");
+                            .startsWith(change.equals(NONE) ? EchoClient.REFUSED : "p");
                 }
-                assertThat(new Client(lab.pod, null).ask(protocol, Lab.NODE, 30001))
+                assertThat(new EchoClient(lab.pod, null).ask(protocol, TestNetwork.NODE, 30001))
                         .as(change + " by " + protocol)
-                        .startsWith(change.equals(NONE) ? Client.REFUSED : "p");
+                        .startsWith(change.equals(NONE) ? EchoClient.REFUSED : "p");
             }
         }
     }
@@ -214,19 +214,19 @@ class ChangingServicesTest {
     @Test
     void theFirstOfTwoServicesWithOneExternalAddressHasItUntilItGoes() throws Exception {
         serve(ONE);
-        var second = new Scenario(2, "1 ready endpoint, on the other node");
+        var second = new ServiceScenario(2, "1 ready endpoint, on the other node");
         var service = second.service();
         service.getSpec().setExternalIPs(List.of("172.30.1.1"));
         keeper.replace(
                 "default/s2",
                 ServiceRules.of(
-                        new ServicePorts(SETTINGS, () -> "")
+                        new ServicePortReader(SETTINGS, () -> "")
                                 .of(service, List.of(second.slice()), _ -> {})));
         lab.node.call(() -> {
             keeper.write();
             return null;
         });
-        var client = new Client(lab.outside, null);
+        var client = new EchoClient(lab.outside, null);
         assertThat(client.ask("tcp", "172.30.1.1", 80)).startsWith("p1");
 
         keeper.replace("default/s1", List.of());
@@ -240,18 +240,18 @@ class ChangingServicesTest {
     /** As with a Pod of the host's network on another node: the kernel translates nothing. */
     @Test
     void anExternalAddressMayBeTheEndpointItself() throws Exception {
-        var scenario = new Scenario(1, "1 ready endpoint, on the other node");
+        var scenario = new ServiceScenario(1, "1 ready endpoint, on the other node");
         var service = scenario.service();
         service.getSpec().setExternalIPs(List.of("192.168.77.2"));
-        service.getSpec().getPorts().forEach(port -> port.setPort(Lab.TARGET_PORT));
+        service.getSpec().getPorts().forEach(port -> port.setPort(TestNetwork.TARGET_PORT));
         var slice = scenario.slice();
         slice.getEndpoints().getFirst().setAddresses(List.of("192.168.77.2"));
-        lab.serve(lab.otherNode, "n2", Lab.TARGET_PORT);
+        lab.serve(lab.otherNode, "n2", TestNetwork.TARGET_PORT);
         write(service, List.of(slice));
 
         for (var protocol : List.of("tcp", "udp")) {
             for (var from : List.of(lab.pod, lab.node)) {
-                assertThat(new Client(from, null).ask(protocol, "192.168.77.2", Lab.TARGET_PORT))
+                assertThat(new EchoClient(from, null).ask(protocol, "192.168.77.2", TestNetwork.TARGET_PORT))
                         .startsWith("n2");
             }
         }
@@ -261,15 +261,15 @@ class ChangingServicesTest {
     void aFlowEndsWithItsExternalAddress() throws Exception {
         serve(ONE);
         try (var socket = lab.pod.call(() -> new DatagramSocket())) {
-            assertThat(Client.exchange(socket, "172.30.1.1", 80)).startsWith("p1");
-            var scenario = new Scenario(1, ONE);
+            assertThat(EchoClient.exchange(socket, "172.30.1.1", 80)).startsWith("p1");
+            var scenario = new ServiceScenario(1, ONE);
             var service = scenario.service();
             service.getSpec().setExternalIPs(List.of());
 
             write(service, List.of(scenario.slice()));
 
             socket.setSoTimeout(700);
-            assertThat(Client.exchange(socket, "172.30.1.1", 80)).isEqualTo(Client.TIME_OUT);
+            assertThat(EchoClient.exchange(socket, "172.30.1.1", 80)).isEqualTo(EchoClient.TIME_OUT);
         }
     }
 
@@ -279,12 +279,12 @@ class ChangingServicesTest {
     void theKernelTakesEveryChange(long seed) throws Exception {
         var random = new SplittableRandom(seed);
         var changes = new RandomServices(random);
-        var ports = new ServicePorts(ServicePlanTest.SETTINGS, () -> "");
+        var ports = new ServicePortReader(ServicePlanTest.SETTINGS, () -> "");
         var own =
-                new RuleKeeper(
-                        new RuleTable(ServicePlanTest.SETTINGS),
-                        new LocalHost(),
-                        new KernelFlows());
+                new RuleSyncer(
+                        new NftScriptWriter(ServicePlanTest.SETTINGS),
+                        new LocalHostAccess(),
+                        new NetlinkConntrack());
         for (int step = 0; step < 25; step++) {
             for (int i = 0; i < 2; i++) {
                 var service = changes.service(random.nextInt(RandomServices.NAMES));
@@ -310,26 +310,26 @@ class ChangingServicesTest {
      */
     @Test
     void aProgramOfTheMachineKeepsThePortsAtWhichItListens() throws Exception {
-        var scenario = new Scenario(1, ONE);
+        var scenario = new ServiceScenario(1, ONE);
         var service = scenario.service();
-        service.getSpec().setExternalIPs(List.of(Lab.NODE));
+        service.getSpec().setExternalIPs(List.of(TestNetwork.NODE));
         for (var port : service.getSpec().getPorts()) {
-            port.setPort(Lab.TARGET_PORT);
-            port.setNodePort(Lab.TARGET_PORT);
+            port.setPort(TestNetwork.TARGET_PORT);
+            port.setNodePort(TestNetwork.TARGET_PORT);
         }
         write(service, List.of(scenario.slice()));
-        var outside = new Client(lab.outside, null);
-        var node = new Client(lab.node, null);
-        assertThat(outside.ask("tcp", Lab.NODE, Lab.TARGET_PORT)).startsWith("p1");
+        var outside = new EchoClient(lab.outside, null);
+        var node = new EchoClient(lab.node, null);
+        assertThat(outside.ask("tcp", TestNetwork.NODE, TestNetwork.TARGET_PORT)).startsWith("p1");
 
         keeper.replace(
-                "/machine", MachinePorts.claims(lab.node.call(() -> new MachinePorts().read())));
+                "/machine", HostListeningPorts.claims(lab.node.call(() -> new HostListeningPorts().read())));
         for (var slices : List.of(List.of(scenario.slice()), List.<EndpointSlice>of())) {
             write(service, slices);
             for (var protocol : List.of("tcp", "udp")) {
-                assertThat(outside.ask(protocol, Lab.NODE, Lab.TARGET_PORT)).startsWith("n1");
-                assertThat(node.ask(protocol, Lab.NODE, Lab.TARGET_PORT)).startsWith("n1");
-                assertThat(node.ask(protocol, "127.0.0.1", Lab.TARGET_PORT)).startsWith("n1");
+                assertThat(outside.ask(protocol, TestNetwork.NODE, TestNetwork.TARGET_PORT)).startsWith("n1");
+                assertThat(node.ask(protocol, TestNetwork.NODE, TestNetwork.TARGET_PORT)).startsWith("n1");
+                assertThat(node.ask(protocol, "127.0.0.1", TestNetwork.TARGET_PORT)).startsWith("n1");
             }
         }
         keeper.replace("/machine", List.of());
@@ -339,12 +339,12 @@ class ChangingServicesTest {
     @Test
     void aServerOfTheHostStandsInForMissingEndpoints() throws Exception {
 
-        var scenario = new Scenario(1, "externalTrafficPolicy Local; " + NONE);
+        var scenario = new ServiceScenario(1, "externalTrafficPolicy Local; " + NONE);
         var service = scenario.service();
-        var ports = new ServicePorts(SETTINGS, () -> "");
+        var ports = new ServicePortReader(SETTINGS, () -> "");
         ports.serve(
                 ObjectKey.of(service),
-                new HostServer(Map.of(80, Lab.TARGET_PORT), List.of("127.0.0.1")));
+                new HostProxyEndpoint(Map.of(80, TestNetwork.TARGET_PORT), List.of("127.0.0.1")));
         keeper.replace(
                 "default/s1",
                 ServiceRules.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
@@ -352,13 +352,13 @@ class ChangingServicesTest {
             keeper.write();
             return null;
         });
-        var pod = new Client(lab.pod, null);
-        var node = new Client(lab.node, null);
+        var pod = new EchoClient(lab.pod, null);
+        var node = new EchoClient(lab.node, null);
         assertThat(pod.ask("tcp", scenario.balancerAddress(), 80)).isEqualTo("n1 10.211.0.99");
         assertThat(pod.ask("tcp", scenario.clusterAddress(), 80)).isEqualTo("n1 10.211.0.99");
         assertThat(node.ask("tcp", scenario.balancerAddress(), 80)).startsWith("n1");
         assertThat(node.ask("tcp", "127.0.0.1", 80)).startsWith("n1");
-        assertThat(node.ask("tcp", "127.0.0.1", Lab.TARGET_PORT))
+        assertThat(node.ask("tcp", "127.0.0.1", TestNetwork.TARGET_PORT))
                 .as("connections that no Service leads keep their client's address")
                 .isEqualTo("n1 127.0.0.1");
 
@@ -370,7 +370,7 @@ class ChangingServicesTest {
             keeper.write();
             return null;
         });
-        assertThat(pod.ask("tcp", scenario.balancerAddress(), 80)).isEqualTo(Client.REFUSED);
+        assertThat(pod.ask("tcp", scenario.balancerAddress(), 80)).isEqualTo(EchoClient.REFUSED);
     }
 
     /** As Docker sets it: it forwards what it knows, and drops the rest. */
@@ -387,22 +387,22 @@ class ChangingServicesTest {
                 iptables -A FORWARD -i pods -j ACCEPT
                 """);
         var firewall =
-                EngineFirewall.ofServices(new LocalHost(), SETTINGS.table(), SETTINGS.podNetwork());
-        var client = new Client(lab.outside, null);
-        assertThat(client.hopeless().ask("tcp", Lab.NODE, 30001)).isEqualTo(Client.TIME_OUT);
+                DockerUserChainRule.ofServices(new LocalHostAccess(), SETTINGS.table(), SETTINGS.podNetwork());
+        var client = new EchoClient(lab.outside, null);
+        assertThat(client.hopeless().ask("tcp", TestNetwork.NODE, 30001)).isEqualTo(EchoClient.TIME_OUT);
 
         lab.node.call(() -> {
             firewall.admit();
             firewall.admit();
             return null;
         });
-        assertThat(client.ask("tcp", Lab.NODE, 30001)).startsWith("p1");
+        assertThat(client.ask("tcp", TestNetwork.NODE, 30001)).startsWith("p1");
 
         lab.node.call(() -> {
             firewall.forget();
             return null;
         });
-        assertThat(client.hopeless().ask("tcp", Lab.NODE, 30001)).isEqualTo(Client.TIME_OUT);
+        assertThat(client.hopeless().ask("tcp", TestNetwork.NODE, 30001)).isEqualTo(EchoClient.TIME_OUT);
         lab.node.sh("iptables -P FORWARD ACCEPT\niptables -F");
     }
 
@@ -410,8 +410,8 @@ class ChangingServicesTest {
     @Test
     void aHostWithoutADefaultRouteReachesServices() throws Exception {
         serve(ONE);
-        var routes = new ServiceRoutes(new LocalHost(), List.of("10.96.0.0/16", "172.30.0.0/16"));
-        var client = new Client(lab.node, null);
+        var routes = new ServiceCidrRoutes(new LocalHostAccess(), List.of("10.96.0.0/16", "172.30.0.0/16"));
+        var client = new EchoClient(lab.node, null);
         lab.node.sh("ip route delete default");
         try {
             assertThatThrownBy(() -> client.ask("tcp", "10.96.1.1", 80)).hasMessage(UNREACHABLE);
@@ -442,6 +442,6 @@ class ChangingServicesTest {
             keeper.write();
             return null;
         });
-        assertThat(new Client(lab.pod, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
+        assertThat(new EchoClient(lab.pod, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
     }
 }

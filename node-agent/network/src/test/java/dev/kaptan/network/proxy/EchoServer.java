@@ -20,7 +20,7 @@ public final class EchoServer implements AutoCloseable {
         this.datagrams = new DatagramSocket(port);
     }
 
-    public static EchoServer on(Host host, String name, int port) throws Exception {
+    public static EchoServer on(NamespaceHost host, String name, int port) throws Exception {
         var server = host.call(() -> new EchoServer(name, port));
         Thread.ofVirtual().start(server::accept);
         Thread.ofVirtual().start(server::receive);

@@ -21,24 +21,24 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** Real packets: what a node keeps from its Pods and from its neighbours on the LAN. */
-@NeedsNetworks
+@RequiresNetworkNamespaces
 @Timeout(300)
 class IsolationTrafficTest {
 
     private static final String P1 = "10.211.0.11";
     private static final int HOST_PORT = 8088;
-    private static final Scenario SERVICE = new Scenario(1, "1 ready endpoint, on this node");
+    private static final ServiceScenario SERVICE = new ServiceScenario(1, "1 ready endpoint, on this node");
 
-    private static Lab lab;
+    private static TestNetwork lab;
 
     /** Keeps a mount namespace in which /sys shows the node's interfaces. */
     private static Process sysfs;
 
-    private RuleKeeper keeper;
+    private RuleSyncer keeper;
 
     @BeforeAll
     static void setUp() throws Exception {
-        lab = new Lab();
+        lab = new TestNetwork();
         sysfs =
                 new ProcessBuilder(
                                 "ip",
@@ -74,20 +74,20 @@ class IsolationTrafficTest {
                         Path.of("/proc/" + sysfs.pid() + "/root/sys/class/net"),
                         Path.of("/proc/sys/net"),
                         new InterfaceAddresses(),
-                        new LocalHost());
-        keeper = new RuleKeeper(new RuleTable(settings), new LocalHost(), new KernelFlows());
+                        new LocalHostAccess());
+        keeper = new RuleSyncer(new NftScriptWriter(settings), new LocalHostAccess(), new NetlinkConntrack());
         keeper.replace(
                 "default/s1",
                 ServiceRules.of(
-                        new ServicePorts(settings, () -> "")
+                        new ServicePortReader(settings, () -> "")
                                 .of(SERVICE.service(), List.of(SERVICE.slice()), _ -> {})));
         lab.node.call(() -> bridge.prepare(settings.podNetwork()));
         keeper.replace("/bridges", bridge.claims());
         keeper.replace(
                 "pod",
                 Stream.of(
-                                new PodHostPort("tcp", null, HOST_PORT, P1, Lab.TARGET_PORT),
-                                new PodHostPort("udp", "127.0.0.2", HOST_PORT, P1, Lab.TARGET_PORT))
+                                new PodHostPort("tcp", null, HOST_PORT, P1, TestNetwork.TARGET_PORT),
+                                new PodHostPort("udp", "127.0.0.2", HOST_PORT, P1, TestNetwork.TARGET_PORT))
                         .flatMap(port -> port.claims().stream())
                         .toList());
         write();
@@ -101,7 +101,7 @@ class IsolationTrafficTest {
                 }
                 END
                 """
-                        .formatted(HOST_PORT, P1, Lab.TARGET_PORT));
+                        .formatted(HOST_PORT, P1, TestNetwork.TARGET_PORT));
     }
 
     private void write() throws Exception {
@@ -112,12 +112,12 @@ class IsolationTrafficTest {
     }
 
     /** The responses at every kind of address of the cluster, by protocol and address. */
-    private static Map<String, String> responses(Client client) throws Exception {
+    private static Map<String, String> responses(EchoClient client) throws Exception {
         var targets =
                 Map.of(
-                        "node port", Map.entry(Lab.NODE, SERVICE.nodePort()),
-                        "host port", Map.entry(Lab.NODE, HOST_PORT),
-                        "Pod", Map.entry(P1, Lab.TARGET_PORT),
+                        "node port", Map.entry(TestNetwork.NODE, SERVICE.nodePort()),
+                        "host port", Map.entry(TestNetwork.NODE, HOST_PORT),
+                        "Pod", Map.entry(P1, TestNetwork.TARGET_PORT),
                         "cluster IP", Map.entry(SERVICE.clusterAddress(), 80),
                         "load balancer", Map.entry(SERVICE.balancerAddress(), 80),
                         "external IP", Map.entry(SERVICE.externalAddress(), 80));
@@ -125,7 +125,7 @@ class IsolationTrafficTest {
         try (var threads = Executors.newCachedThreadPool()) {
             pending.put(
                     "tcp bridge",
-                    threads.submit(() -> client.ask("tcp", Lab.BRIDGE, Lab.TARGET_PORT)));
+                    threads.submit(() -> client.ask("tcp", TestNetwork.BRIDGE, TestNetwork.TARGET_PORT)));
             for (var protocol : List.of("tcp", "udp")) {
                 targets.forEach((name, target) ->
                         pending.put(
@@ -143,7 +143,7 @@ class IsolationTrafficTest {
 
     @Test
     void aNeighbourReachesTheClusterOnlyWhereExternalTrafficIsAllowed() throws Exception {
-        var neighbour = new Client(lab.outside, "192.168.77.100");
+        var neighbour = new EchoClient(lab.outside, "192.168.77.100");
         install(true);
         assertThat(responses(neighbour))
                 .allSatisfy((_, response) -> assertThat(response).matches("[pn]1 .*"));
@@ -152,12 +152,12 @@ class IsolationTrafficTest {
 
         assertThat(responses(neighbour.hopeless()))
                 .allSatisfy((_, response) ->
-                        assertThat(response).isIn(Client.TIME_OUT, Client.REFUSED));
-        assertThat(neighbour.ask("tcp", Lab.NODE, Lab.TARGET_PORT))
+                        assertThat(response).isIn(EchoClient.TIME_OUT, EchoClient.REFUSED));
+        assertThat(neighbour.ask("tcp", TestNetwork.NODE, TestNetwork.TARGET_PORT))
                 .as("the host's own servers")
                 .startsWith("n1");
         for (var inside : List.of(lab.node, lab.pod)) {
-            assertThat(responses(new Client(inside, null)))
+            assertThat(responses(new EchoClient(inside, null)))
                     .allSatisfy((_, response) -> assertThat(response).matches("[pn]1 .*"));
         }
     }
@@ -168,14 +168,14 @@ class IsolationTrafficTest {
         lab.p1.sh(
                 "nft 'table ip seen { counter spoofed {}; chain input { type filter hook input"
                         + " priority 0; ip saddr 10.211.0.200 counter name spoofed; }; }'");
-        var neighbour = new Client(lab.outside, "10.211.0.200").hopeless();
+        var neighbour = new EchoClient(lab.outside, "10.211.0.200").hopeless();
         Callable<String> seen =
                 () ->
                         lab.p1.call(
-                                () -> new LocalHost().changeRules("list counter ip seen spoofed"));
+                                () -> new LocalHostAccess().changeRules("list counter ip seen spoofed"));
         install(false);
 
-        neighbour.ask("udp", P1, Lab.TARGET_PORT);
+        neighbour.ask("udp", P1, TestNetwork.TARGET_PORT);
 
         assertThat(seen.call()).contains("packets 0 ");
     }
@@ -190,47 +190,47 @@ class IsolationTrafficTest {
                                 Files.readString(
                                         Path.of("/proc/sys/net/ipv4/conf/pods/route_localnet"))))
                 .startsWith("0");
-        var host = new Client(lab.node, null);
+        var host = new EchoClient(lab.node, null);
         for (var protocol : List.of("tcp", "udp")) {
             assertThat(host.ask(protocol, "127.0.0.1", SERVICE.nodePort()))
-                    .isEqualTo("p1 " + Lab.BRIDGE);
-            assertThat(host.ask(protocol, "127.0.0.2", HOST_PORT)).isEqualTo("p1 " + Lab.BRIDGE);
-            assertThat(host.ask(protocol, "127.0.0.1", Lab.TARGET_PORT)).isEqualTo("n1 127.0.0.1");
+                    .isEqualTo("p1 " + TestNetwork.BRIDGE);
+            assertThat(host.ask(protocol, "127.0.0.2", HOST_PORT)).isEqualTo("p1 " + TestNetwork.BRIDGE);
+            assertThat(host.ask(protocol, "127.0.0.1", TestNetwork.TARGET_PORT)).isEqualTo("n1 127.0.0.1");
         }
     }
 
     @Test
     void podsReachNeitherEachOtherNorTheHostByIpv6() throws Exception {
-        assumeTrue(Ipv6Block.isNeeded(), "needs a kernel with IPv6");
+        assumeTrue(Ipv6DropChain.isNeeded(), "needs a kernel with IPv6");
         lab.node.sh(
                 "nft flush ruleset; sysctl -qw net.ipv6.conf.pods.disable_ipv6=0; ip address add"
                         + " fe80::1/64 dev pods nodad");
         lab.p1.sh("ip address add fe80::11/64 dev eth0 nodad");
         lab.pod.sh("ip address add fe80::99/64 dev eth0 nodad");
-        var pod = new Client(lab.pod, null);
+        var pod = new EchoClient(lab.pod, null);
         var scope =
                 "%"
-                        + Host.run("ip", "-n", lab.pod.name(), "-o", "link", "show", "eth0")
+                        + NamespaceHost.run("ip", "-n", lab.pod.name(), "-o", "link", "show", "eth0")
                                 .split(":")[0];
-        assertThat(pod.ask("tcp", "fe80::11" + scope, Lab.TARGET_PORT)).startsWith("p1");
-        assertThat(pod.ask("tcp", "fe80::1" + scope, Lab.TARGET_PORT)).startsWith("n1");
+        assertThat(pod.ask("tcp", "fe80::11" + scope, TestNetwork.TARGET_PORT)).startsWith("p1");
+        assertThat(pod.ask("tcp", "fe80::1" + scope, TestNetwork.TARGET_PORT)).startsWith("n1");
 
         install(true);
 
         for (var target : List.of("fe80::11" + scope, "fe80::1" + scope)) {
             for (var protocol : List.of("tcp", "udp")) {
-                assertThat(pod.hopeless().ask(protocol, target, Lab.TARGET_PORT))
-                        .isIn(Client.TIME_OUT, Client.REFUSED);
+                assertThat(pod.hopeless().ask(protocol, target, TestNetwork.TARGET_PORT))
+                        .isIn(EchoClient.TIME_OUT, EchoClient.REFUSED);
             }
         }
-        assertThat(new Client(lab.p1, null).ask("tcp", "::1", Lab.TARGET_PORT)).startsWith("p1");
+        assertThat(new EchoClient(lab.p1, null).ask("tcp", "::1", TestNetwork.TARGET_PORT)).startsWith("p1");
     }
 
     @Test
     void aFirewallReloadIsNoticedAndMasqueradingAndHostPortsComeBack() throws Exception {
         install(false);
         var losses = new Semaphore(0);
-        try (var server = EchoServer.on(lab.outside, "out", Lab.TARGET_PORT);
+        try (var server = EchoServer.on(lab.outside, "out", TestNetwork.TARGET_PORT);
                 var probe = lab.node.call(() -> TableProbe.open("kaptan"))) {
             assertThat(probe.isDropped()).isTrue();
             probe.start(() -> true, losses::release);
@@ -241,15 +241,15 @@ class IsolationTrafficTest {
             write();
 
             assertThat(probe.isDropped()).isTrue();
-            assertThat(new Client(lab.pod, null).ask("tcp", "192.168.77.100", Lab.TARGET_PORT))
-                    .isEqualTo("out " + Lab.NODE);
-            var host = new Client(lab.node, null);
+            assertThat(new EchoClient(lab.pod, null).ask("tcp", "192.168.77.100", TestNetwork.TARGET_PORT))
+                    .isEqualTo("out " + TestNetwork.NODE);
+            var host = new EchoClient(lab.node, null);
             assertThat(host.ask("tcp", "127.0.0.1", HOST_PORT)).startsWith("p1");
             assertThat(host.ask("udp", "127.0.0.2", HOST_PORT)).startsWith("p1");
-            assertThat(host.ask("udp", "127.0.0.1", HOST_PORT)).isEqualTo(Client.REFUSED);
-            assertThat(new Client(lab.p1, null).ask("tcp", Lab.BRIDGE, HOST_PORT)).startsWith("p1");
-            assertThat(new Client(lab.outside, null).hopeless().ask("tcp", Lab.NODE, HOST_PORT))
-                    .isEqualTo(Client.TIME_OUT);
+            assertThat(host.ask("udp", "127.0.0.1", HOST_PORT)).isEqualTo(EchoClient.REFUSED);
+            assertThat(new EchoClient(lab.p1, null).ask("tcp", TestNetwork.BRIDGE, HOST_PORT)).startsWith("p1");
+            assertThat(new EchoClient(lab.outside, null).hopeless().ask("tcp", TestNetwork.NODE, HOST_PORT))
+                    .isEqualTo(EchoClient.TIME_OUT);
         }
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.network.policy.Packet;
+import dev.kaptan.network.policy.RandomPolicyChanges;
+import dev.kaptan.network.policy.ReferenceCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.network.policy.Cluster;
-import dev.kaptan.network.policy.Packet;
-import dev.kaptan.network.policy.RandomChanges;
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Real packets between network namespaces pass where the API's documentation lets them. */
-@NeedsNetworks
+@RequiresNetworkNamespaces
 class PolicyTrafficTest {
 
     private static final ProxySettings SETTINGS =
@@ -57,17 +57,17 @@ class PolicyTrafficTest {
     private static final String C2 = "10.211.1.99";
     private static final String OUTSIDE = "192.168.77.100";
 
-    private static Lab lab;
-    private static Map<String, Host> hosts;
+    private static TestNetwork lab;
+    private static Map<String, NamespaceHost> hosts;
 
-    private final RuleKeeper keeper =
-            new RuleKeeper(new RuleTable(SETTINGS), new LocalHost(), new KernelFlows());
+    private final RuleSyncer keeper =
+            new RuleSyncer(new NftScriptWriter(SETTINGS), new LocalHostAccess(), new NetlinkConntrack());
     private final Set<String> owners = new HashSet<>();
-    private final Cluster cluster = new Cluster();
-    private final RandomChanges changes = changes(1);
+    private final ReferenceCluster cluster = new ReferenceCluster();
+    private final RandomPolicyChanges changes = changes(1);
 
-    private static RandomChanges changes(long seed) {
-        return new RandomChanges(
+    private static RandomPolicyChanges changes(long seed) {
+        return new RandomPolicyChanges(
                 new SplittableRandom(seed),
                 List.of(CLIENT, P1, P2),
                 List.of(R1, C2),
@@ -76,7 +76,7 @@ class PolicyTrafficTest {
 
     @BeforeAll
     static void setUp() throws Exception {
-        lab = new Lab();
+        lab = new TestNetwork();
         lab.serve(lab.node, "dns", 5353);
         lab.serve(lab.node, "proxy", 8000);
         hosts =
@@ -144,7 +144,7 @@ class PolicyTrafficTest {
             for (var from : hosts.keySet()) {
                 for (var to : List.of(P1, P2, R1)) {
                     for (var protocol : List.of("TCP", "UDP")) {
-                        var packet = new Packet(from, to, protocol, Lab.TARGET_PORT);
+                        var packet = new Packet(from, to, protocol, TestNetwork.TARGET_PORT);
                         threads.submit(() -> {
                             boolean expected = cluster.lets(packet);
                             if (!expected) {
@@ -164,11 +164,11 @@ class PolicyTrafficTest {
     }
 
     private static boolean passes(Packet packet, boolean hopeful) throws Exception {
-        var client = new Client(hosts.get(packet.from()), null);
+        var client = new EchoClient(hosts.get(packet.from()), null);
         var answer =
                 (hopeful ? client : client.hopeless())
                         .ask(packet.protocol().toLowerCase(), packet.to(), packet.port());
-        return !answer.equals(Client.TIME_OUT);
+        return !answer.equals(EchoClient.TIME_OUT);
     }
 
     /** Selects every Pod of a namespace, and lets nothing through. */
@@ -190,14 +190,14 @@ class PolicyTrafficTest {
 
     @Test
     void aServiceIsJudgedByThePodBehindItWhichAlwaysReachesItself() throws Exception {
-        var scenario = new Scenario(1, "1 ready endpoint, on this node");
+        var scenario = new ServiceScenario(1, "1 ready endpoint, on this node");
         keeper.replace(
                 "default/s1",
                 ServiceRules.of(
-                        new ServicePorts(SETTINGS, () -> "")
+                        new ServicePortReader(SETTINGS, () -> "")
                                 .of(scenario.service(), List.of(scenario.slice()), _ -> {})));
         write();
-        var others = List.of(new Client(lab.pod, null), new Client(lab.outside, OUTSIDE));
+        var others = List.of(new EchoClient(lab.pod, null), new EchoClient(lab.outside, OUTSIDE));
         for (var other : others) {
             assertThat(other.ask("tcp", "10.96.1.1", 80)).startsWith("p1");
         }
@@ -205,11 +205,11 @@ class PolicyTrafficTest {
         List.of("a", "b", "c").forEach(this::close);
         write();
         for (var other : others) {
-            assertThat(other.hopeless().ask("tcp", "10.96.1.1", 80)).isEqualTo(Client.TIME_OUT);
+            assertThat(other.hopeless().ask("tcp", "10.96.1.1", 80)).isEqualTo(EchoClient.TIME_OUT);
         }
-        assertThat(new Client(lab.p1, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
-        assertThat(new Client(lab.node, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
-        assertThat(new Client(lab.node, null).ask("tcp", P1, Lab.TARGET_PORT)).startsWith("p1");
+        assertThat(new EchoClient(lab.p1, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
+        assertThat(new EchoClient(lab.node, null).ask("tcp", "10.96.1.1", 80)).startsWith("p1");
+        assertThat(new EchoClient(lab.node, null).ask("tcp", P1, TestNetwork.TARGET_PORT)).startsWith("p1");
     }
 
     /** Replaces all policies by one for the egress of every Pod in the client's namespace. */
@@ -250,21 +250,21 @@ class PolicyTrafficTest {
                     [{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}] | tcp/5353 udp/5353 tcp/8000
                     """)
     void anEgressPolicyAppliesToTheHost(String rules, String open) throws Exception {
-        keeper.replace("proxy", new HostServer(Map.of(80, 8000), List.of()).claims(Lab.BRIDGE));
+        keeper.replace("proxy", new HostProxyEndpoint(Map.of(80, 8000), List.of()).claims(TestNetwork.BRIDGE));
         allowEgress(rules);
 
         var checks = new ArrayList<Callable<String>>();
         for (var port : List.of("tcp/8080", "udp/8080", "tcp/5353", "udp/5353", "tcp/8000")) {
             var client =
                     open.contains(port)
-                            ? new Client(lab.pod, null)
-                            : new Client(lab.pod, null).hopeless();
+                            ? new EchoClient(lab.pod, null)
+                            : new EchoClient(lab.pod, null).hopeless();
             checks.add(() ->
                     client.ask(
                                             port.substring(0, 3),
-                                            Lab.BRIDGE,
+                                            TestNetwork.BRIDGE,
                                             Integer.parseInt(port.substring(4)))
-                                    .equals(Client.TIME_OUT)
+                                    .equals(EchoClient.TIME_OUT)
                             ? ""
                             : port);
         }
@@ -275,9 +275,9 @@ class PolicyTrafficTest {
                             .filter(port -> !port.isEmpty());
             assertThat(passed.collect(Collectors.joining(" "))).isEqualTo(open);
         }
-        assertThat(new Client(lab.node, null).ask("tcp", CLIENT, 1))
+        assertThat(new EchoClient(lab.node, null).ask("tcp", CLIENT, 1))
                 .as("probes")
-                .isEqualTo(Client.REFUSED);
+                .isEqualTo(EchoClient.REFUSED);
     }
 
     @Test
@@ -295,10 +295,10 @@ class PolicyTrafficTest {
                                 P1,
                                 ports.collect(Collectors.joining(", "))));
 
-        var client = new Client(lab.pod, null);
+        var client = new EchoClient(lab.pod, null);
         assertThat(client.ask("tcp", P1, 8080)).startsWith("p1");
-        assertThat(client.hopeless().ask("tcp", P1, 8081)).isEqualTo(Client.TIME_OUT);
-        assertThat(client.hopeless().ask("tcp", P2, 8080)).isEqualTo(Client.TIME_OUT);
+        assertThat(client.hopeless().ask("tcp", P1, 8081)).isEqualTo(EchoClient.TIME_OUT);
+        assertThat(client.hopeless().ask("tcp", P2, 8080)).isEqualTo(EchoClient.TIME_OUT);
     }
 
     @Test
@@ -307,7 +307,7 @@ class PolicyTrafficTest {
         try (var socket =
                 lab.pod.call(() -> {
                     var connection = new Socket();
-                    connection.connect(new InetSocketAddress(P1, Lab.TARGET_PORT), 30_000);
+                    connection.connect(new InetSocketAddress(P1, TestNetwork.TARGET_PORT), 30_000);
                     return connection;
                 })) {
             var answers = new BufferedReader(new InputStreamReader(socket.getInputStream()));
@@ -325,8 +325,8 @@ class PolicyTrafficTest {
         cluster.pods().values().removeIf(pod -> pod.getStatus().getPodIP().equals(P1));
         List.of("a", "b", "c").forEach(this::close);
         write();
-        assertThat(new Client(lab.outside, null).ask("tcp", P1, Lab.TARGET_PORT)).startsWith("p1");
-        assertThat(new Client(lab.outside, null).hopeless().ask("tcp", P2, Lab.TARGET_PORT))
-                .isEqualTo(Client.TIME_OUT);
+        assertThat(new EchoClient(lab.outside, null).ask("tcp", P1, TestNetwork.TARGET_PORT)).startsWith("p1");
+        assertThat(new EchoClient(lab.outside, null).hopeless().ask("tcp", P2, TestNetwork.TARGET_PORT))
+                .isEqualTo(EchoClient.TIME_OUT);
     }
 }

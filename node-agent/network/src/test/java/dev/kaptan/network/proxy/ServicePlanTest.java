@@ -33,11 +33,11 @@ class ServicePlanTest {
                     true);
 
     /** A table that takes transactions as the kernel does. */
-    private static final class Table {
-        private final Map<String, Element> elements = new HashMap<>();
-        private final Set<Structure> structures = new HashSet<>();
+    private static final class SimulatedTable {
+        private final Map<String, NftElement> elements = new HashMap<>();
+        private final Set<NftObject> structures = new HashSet<>();
 
-        void take(Transaction change) {
+        void take(NftTransaction change) {
             structures.addAll(change.needed());
             change.removed()
                     .forEach(each ->
@@ -47,17 +47,17 @@ class ServicePlanTest {
                     .forEach(each ->
                             assertThat(elements.put(each.set() + " " + each.key(), each)).isNull());
             structures.removeAll(change.dropped());
-            var chains = structures.stream().map(Structure::name).collect(Collectors.toSet());
+            var chains = structures.stream().map(NftObject::name).collect(Collectors.toSet());
             assertThat(elements.values())
                     .filteredOn(each -> each.value().startsWith("goto "))
                     .allMatch(each -> chains.contains(each.value().substring(5)));
         }
     }
 
-    private final ServicePorts ports = new ServicePorts(SETTINGS, () -> "");
+    private final ServicePortReader ports = new ServicePortReader(SETTINGS, () -> "");
     private final Map<Service, List<EndpointSlice>> services = new HashMap<>();
 
-    private List<Claim> claims(Service service, List<EndpointSlice> slices) {
+    private List<RuleClaim> claims(Service service, List<EndpointSlice> slices) {
         return ServiceRules.of(ports.of(service, slices, _ -> {})).stream()
                 .map(claim -> claim.since(service.getMetadata().getCreationTimestamp()))
                 .toList();
@@ -72,8 +72,8 @@ class ServicePlanTest {
     void everyChangeLeadsToThePlanOfWhatThereIs(long seed) {
         var random = new SplittableRandom(seed);
         var changes = new RandomServices(random);
-        var book = new RuleBook();
-        var table = new Table();
+        var book = new DesiredRules();
+        var table = new SimulatedTable();
         for (int step = 0; step < 50; step++) {
             int number = random.nextInt(RandomServices.NAMES);
             var service = changes.service(number);
@@ -89,7 +89,7 @@ class ServicePlanTest {
                 continue; // the next change is part of the same transaction
             }
             table.take(book.change());
-            var fresh = new RuleBook();
+            var fresh = new DesiredRules();
             services.forEach((each, slices) -> fresh.replace(key(each), claims(each, slices)));
             var whole = fresh.everything();
             assertThat(Set.copyOf(table.elements.values()))
@@ -104,13 +104,13 @@ class ServicePlanTest {
     }
 
     /** Each address and port has the packets of the Service that a plain search names. */
-    private void check(Table table, String when) {
+    private void check(SimulatedTable table, String when) {
         var owners = owners();
         var led =
                 table.elements.values().stream()
                         .filter(each ->
                                 each.set().equals("services") || each.set().equals("refused"))
-                        .collect(Collectors.toMap(Element::key, each -> each));
+                        .collect(Collectors.toMap(NftElement::key, each -> each));
         assertThat(led.keySet()).as(when).isEqualTo(owners.keySet());
         owners.forEach((key, owner) -> {
             var allowed =
@@ -174,22 +174,22 @@ class ServicePlanTest {
     /** Rules of the strength of a right hold wherever a claim comes from. */
     @Test
     void aServicesOwnAddressIsStrongerThanAnyWish() {
-        var book = new RuleBook();
+        var book = new DesiredRules();
         var wish =
-                new Claim(
+                new RuleClaim(
                         "10.96.0.10 . udp . 53",
-                        List.of(Element.of("refused", "10.96.0.10 . udp . 53")),
+                        List.of(NftElement.of("refused", "10.96.0.10 . udp . 53")),
                         Set.of());
-        book.replace("a/a", List.of(wish.by(Claim.Right.CHOSEN)));
-        book.replace("b/old", List.of(wish.by(Claim.Right.BALANCED)));
+        book.replace("a/a", List.of(wish.by(RuleClaim.Precedence.CHOSEN)));
+        book.replace("b/old", List.of(wish.by(RuleClaim.Precedence.BALANCED)));
         assertThat(book.holder(wish.id())).isEqualTo("b/old");
         book.replace("kube-system/kube-dns", List.of(wish.since("2026-01-01T00:00:00Z")));
         assertThat(book.holder(wish.id())).isEqualTo("kube-system/kube-dns");
         assertThat(book.lost())
                 .containsExactly(
-                        new RuleBook.Lost("b/old", wish.id(), "kube-system/kube-dns"),
-                        new RuleBook.Lost("a/a", wish.id(), "kube-system/kube-dns"));
-        book.replace("default/kubernetes", List.of(new Claim("kept", List.of(), Set.of())));
+                        new DesiredRules.LostClaim("b/old", wish.id(), "kube-system/kube-dns"),
+                        new DesiredRules.LostClaim("a/a", wish.id(), "kube-system/kube-dns"));
+        book.replace("default/kubernetes", List.of(new RuleClaim("kept", List.of(), Set.of())));
         assertThat(book.holder("kept"))
                 .as("it has no packets, and keeps them from others")
                 .isNull();

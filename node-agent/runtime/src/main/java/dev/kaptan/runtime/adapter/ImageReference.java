@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.adapter;
 
-import dev.kaptan.runtime.RuntimeFailure;
+import dev.kaptan.runtime.ContainerRuntimeException;
 
 import java.util.regex.Pattern;
 
@@ -29,8 +29,8 @@ public final class ImageReference {
     /** Fails in the engine's words, without asking it. */
     public static void check(String reference) {
         if (!REFERENCE.matcher(reference).matches() && !ID.matcher(reference).matches()) {
-            throw RuntimeFailure.of(
-                    RuntimeFailure.Kind.INVALID_IMAGE_NAME,
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.INVALID_IMAGE_NAME,
                     "couldn't parse image reference \""
                             + reference
                             + "\": invalid reference format");

@@ -11,36 +11,36 @@ public final class LogFilters {
     private LogFilters() {}
 
     /** Ends the copy: the limit is reached or the reader is gone. */
-    public static final class Enough extends IOException {
+    public static final class StopCopyException extends IOException {
         private static final long serialVersionUID = 1L;
     }
 
     /** Counts, stops at a limit, and tells the reader's failures from the engine's. */
-    public static final class Counting implements LogSink {
+    public static final class LimitingLogSink implements LogSink {
         private final LogSink sink;
         private final long limit;
         private long count;
 
-        public Counting(LogSink sink, long limit) {
+        public LimitingLogSink(LogSink sink, long limit) {
             this.sink = sink;
             this.limit = limit;
         }
 
         @Override
-        public void write(byte[] bytes, Stream stream) throws IOException {
+        public void write(byte[] bytes, LogStream stream) throws IOException {
             long left = limit - count;
             pass(bytes.length <= left ? bytes : Arrays.copyOf(bytes, (int) left), stream);
             if (count == limit) {
-                throw new Enough();
+                throw new StopCopyException();
             }
         }
 
-        private void pass(byte[] bytes, Stream stream) throws Enough {
+        private void pass(byte[] bytes, LogStream stream) throws StopCopyException {
             try {
                 sink.write(bytes, stream);
                 count += bytes.length;
             } catch (IOException e) {
-                var enough = new Enough();
+                var enough = new StopCopyException();
                 enough.initCause(e);
                 throw enough;
             }

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.builtin;
 
-import dev.kaptan.runtime.builtin.Operand.Variable;
+import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 
 import java.util.Map;
 
@@ -17,7 +17,7 @@ final class Aarch64Assembler extends Assembler {
     }
 
     /** x19 to x21. */
-    private static int register(Variable variable) {
+    private static int register(SavedRegister variable) {
         return 19 + variable.ordinal();
     }
 
@@ -31,9 +31,9 @@ final class Aarch64Assembler extends Assembler {
 
     private void load(int register, Operand operand) {
         switch (operand) {
-            case Operand.Value(int value) -> loadImmediate(register, value);
-            case Operand.Address(String label) -> loadImmediate(register, address(label));
-            case Operand.Kept(Variable variable) -> move(register, register(variable));
+            case Operand.Immediate(int value) -> loadImmediate(register, value);
+            case Operand.LabelAddress(String label) -> loadImmediate(register, address(label));
+            case Operand.VariableValue(SavedRegister variable) -> move(register, register(variable));
         }
     }
 
@@ -49,7 +49,7 @@ final class Aarch64Assembler extends Assembler {
     }
 
     @Override
-    Assembler keepResult(Variable in) {
+    Assembler keepResult(SavedRegister in) {
         return move(register(in), 0);
     }
 
@@ -85,7 +85,7 @@ final class Aarch64Assembler extends Assembler {
 
     /** {@code strb w10, [x9, variable]}. */
     @Override
-    Assembler storeByte(String at, Variable offset, int value) {
+    Assembler storeByte(String at, SavedRegister offset, int value) {
         return loadImmediate(ADDRESS, address(at))
                 .loadImmediate(BYTE, value)
                 .instruction(0x38206800 | register(offset) << 16 | ADDRESS << 5 | BYTE);
@@ -93,39 +93,39 @@ final class Aarch64Assembler extends Assembler {
 
     /** {@code str variable, [x9]}. */
     @Override
-    Assembler store(String at, Variable variable) {
+    Assembler store(String at, SavedRegister variable) {
         return loadImmediate(ADDRESS, address(at))
                 .instruction(0xf9000000 | ADDRESS << 5 | register(variable));
     }
 
     /** {@code add variable, variable, #1}. */
     @Override
-    Assembler increment(Variable variable) {
+    Assembler increment(SavedRegister variable) {
         return instruction(0x91000400 | register(variable) << 5 | register(variable));
     }
 
     /** {@code sub from, from, amount}. */
     @Override
-    Assembler subtract(Variable from, Variable amount) {
+    Assembler subtract(SavedRegister from, SavedRegister amount) {
         int register = register(from);
         return instruction(0xcb000000 | register(amount) << 16 | register << 5 | register);
     }
 
     /** {@code ldrh into, [x9]}. */
     @Override
-    Assembler loadShort(Variable into, String at) {
+    Assembler loadShort(SavedRegister into, String at) {
         return loadImmediate(ADDRESS, address(at))
                 .instruction(0x79400000 | ADDRESS << 5 | register(into));
     }
 
     @Override
-    Assembler recall(Variable variable) {
+    Assembler recall(SavedRegister variable) {
         return move(0, register(variable));
     }
 
     /** {@code ldrb w10, [x9, count]}, {@code cmp}, {@code b.eq}, {@code add}, {@code b}. */
     @Override
-    Assembler countUntil(String at, int value, Variable count) {
+    Assembler countUntil(String at, int value, SavedRegister count) {
         loadImmediate(register(count), 0)
                 .loadImmediate(ADDRESS, address(at))
                 .instruction(0x38606800 | register(count) << 16 | ADDRESS << 5 | BYTE)

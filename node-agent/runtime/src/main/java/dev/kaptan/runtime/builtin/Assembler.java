@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.builtin;
 
-import dev.kaptan.runtime.builtin.Operand.Variable;
+import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 
 import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ abstract class Assembler {
     /** Calls the kernel; the result can be kept or tested by the next instruction. */
     abstract Assembler call(SystemCall call, Operand... arguments);
 
-    abstract Assembler keepResult(Variable in);
+    abstract Assembler keepResult(SavedRegister in);
 
     abstract Assembler jump(String label);
 
@@ -41,24 +41,24 @@ abstract class Assembler {
     abstract Assembler jumpIfByte(String at, int value, String label);
 
     /** Writes one byte at a label plus a variable. */
-    abstract Assembler storeByte(String at, Variable offset, int value);
+    abstract Assembler storeByte(String at, SavedRegister offset, int value);
 
     /** Writes a variable as 8 bytes at a label. */
-    abstract Assembler store(String at, Variable variable);
+    abstract Assembler store(String at, SavedRegister variable);
 
-    abstract Assembler increment(Variable variable);
+    abstract Assembler increment(SavedRegister variable);
 
     /** Takes the second from the first. */
-    abstract Assembler subtract(Variable from, Variable amount);
+    abstract Assembler subtract(SavedRegister from, SavedRegister amount);
 
     /** Reads a number of two bytes, the lower one first. */
-    abstract Assembler loadShort(Variable into, String at);
+    abstract Assembler loadShort(SavedRegister into, String at);
 
     /** Makes a variable the result that the next instruction tests. */
-    abstract Assembler recall(Variable variable);
+    abstract Assembler recall(SavedRegister variable);
 
     /** Counts the bytes from a label to the first of this value, which must be there. */
-    abstract Assembler countUntil(String at, int value, Variable count);
+    abstract Assembler countUntil(String at, int value, SavedRegister count);
 
     final Assembler label(String name) {
         seen.put(name, here());

@@ -26,7 +26,7 @@ public enum BuiltInImage {
      */
     private record Program(String name, Consumer<Assembler> code, int reserved) {
         byte[] executable(String architecture) {
-            return Executable.of(architecture, code, reserved);
+            return ElfWriter.of(architecture, code, reserved);
         }
     }
 

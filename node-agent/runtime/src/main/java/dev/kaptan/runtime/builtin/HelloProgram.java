@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.builtin;
 
+import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 import static dev.kaptan.runtime.builtin.Operand.address;
 import static dev.kaptan.runtime.builtin.Operand.kept;
 import static dev.kaptan.runtime.builtin.Operand.value;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.runtime.builtin.Operand.Variable;
 
 /**
  * A web server on port 80 whose one page greets with the host's name, which in a container is the
@@ -29,9 +29,9 @@ final class HelloProgram {
 
     private static final String PORT_TAKEN = "hello: port 80 cannot be opened\n";
 
-    private static final Variable LISTENER = Variable.A;
-    private static final Variable CONNECTION = Variable.B;
-    private static final Variable LENGTH = Variable.C;
+    private static final SavedRegister LISTENER = SavedRegister.A;
+    private static final SavedRegister CONNECTION = SavedRegister.B;
+    private static final SavedRegister LENGTH = SavedRegister.C;
 
     private HelloProgram() {}
 
@@ -44,9 +44,9 @@ final class HelloProgram {
     }
 
     private static void listen(Assembler program) {
-        action(program, Signals.SIGCHLD, "ignored");
-        action(program, Signals.SIGTERM, "ending");
-        action(program, Signals.SIGINT, "ending");
+        action(program, SignalActions.SIGCHLD, "ignored");
+        action(program, SignalActions.SIGTERM, "ending");
+        action(program, SignalActions.SIGINT, "ending");
         program.call(SystemCall.UNAME, address("names"))
                 .countUntil("hostname", 0, LENGTH)
                 .store("hostname length", LENGTH)
@@ -70,7 +70,7 @@ final class HelloProgram {
                 value(signal),
                 address(action),
                 value(0),
-                value(Signals.MASK_SIZE));
+                value(SignalActions.MASK_SIZE));
     }
 
     /** {@code clone} with the signal of a child that ended and nothing shared is {@code fork}. */
@@ -81,7 +81,7 @@ final class HelloProgram {
                 .keepResult(CONNECTION)
                 .call(
                         SystemCall.CLONE,
-                        value(Signals.SIGCHLD),
+                        value(SignalActions.SIGCHLD),
                         value(0),
                         value(0),
                         value(0),
@@ -129,8 +129,8 @@ final class HelloProgram {
     }
 
     private static void data(Assembler program) {
-        Signals.ignored(program.label("ignored"));
-        Signals.handledAt(program.label("ending"), "end");
+        SignalActions.ignored(program.label("ignored"));
+        SignalActions.handledAt(program.label("ending"), "end");
         program.label("ten seconds").data(0L, 0L, 10L, 0L);
         program.label("page").pointer("head").data((long) HEAD.length());
         program.pointer("before name").data((long) BEFORE_NAME.length());

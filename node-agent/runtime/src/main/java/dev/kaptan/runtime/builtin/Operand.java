@@ -4,30 +4,30 @@ package dev.kaptan.runtime.builtin;
 sealed interface Operand {
 
     /** Not negative, at most 32 bits. */
-    record Value(int value) implements Operand {}
+    record Immediate(int value) implements Operand {}
 
     /** The address of a label. */
-    record Address(String label) implements Operand {}
+    record LabelAddress(String label) implements Operand {}
 
     /** What was kept in a variable. */
-    record Kept(Variable variable) implements Operand {}
+    record VariableValue(SavedRegister variable) implements Operand {}
 
     /** Registers that system calls leave alone. */
-    enum Variable {
+    enum SavedRegister {
         A,
         B,
         C
     }
 
     static Operand value(int value) {
-        return new Value(value);
+        return new Immediate(value);
     }
 
     static Operand address(String label) {
-        return new Address(label);
+        return new LabelAddress(label);
     }
 
-    static Operand kept(Variable variable) {
-        return new Kept(variable);
+    static Operand kept(SavedRegister variable) {
+        return new VariableValue(variable);
     }
 }

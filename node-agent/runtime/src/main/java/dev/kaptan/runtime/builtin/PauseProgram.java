@@ -2,7 +2,7 @@ package dev.kaptan.runtime.builtin;
 
 import static dev.kaptan.runtime.builtin.Operand.address;
 import static dev.kaptan.runtime.builtin.Operand.value;
-import static dev.kaptan.runtime.builtin.Signals.MASK_SIZE;
+import static dev.kaptan.runtime.builtin.SignalActions.MASK_SIZE;
 
 /**
  * The first process of every sandbox. It asks the kernel to reap its children, blocks SIGINT and
@@ -12,14 +12,14 @@ import static dev.kaptan.runtime.builtin.Signals.MASK_SIZE;
 final class PauseProgram {
 
     /** Bit n - 1 for signal n. */
-    private static final long ENDING = 1L << Signals.SIGINT - 1 | 1L << Signals.SIGTERM - 1;
+    private static final long ENDING = 1L << SignalActions.SIGINT - 1 | 1L << SignalActions.SIGTERM - 1;
 
     private PauseProgram() {}
 
     static void write(Assembler program) {
         program.call(
                         SystemCall.RT_SIGACTION,
-                        value(Signals.SIGCHLD),
+                        value(SignalActions.SIGCHLD),
                         address("ignored"),
                         value(0),
                         value(MASK_SIZE))
@@ -38,7 +38,7 @@ final class PauseProgram {
                         value(MASK_SIZE))
                 .jumpIfNegative("wait")
                 .call(SystemCall.EXIT_GROUP, value(0));
-        Signals.ignored(program.label("ignored"));
+        SignalActions.ignored(program.label("ignored"));
         program.label("ending").data(ENDING);
     }
 }

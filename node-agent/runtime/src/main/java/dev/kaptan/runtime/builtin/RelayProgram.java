@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.builtin;
 
+import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 import static dev.kaptan.runtime.builtin.Operand.address;
 import static dev.kaptan.runtime.builtin.Operand.kept;
 import static dev.kaptan.runtime.builtin.Operand.value;
 
-import dev.kaptan.runtime.builtin.Operand.Variable;
 
 /**
  * Connects its standard streams with a TCP port on the loopback address. Its input begins with the
@@ -22,13 +22,13 @@ final class RelayProgram {
     private static final int IPV6 = 10;
     private static final int SIGKILL = 9;
 
-    private static final Variable CONNECTION = Variable.A;
+    private static final SavedRegister CONNECTION = SavedRegister.A;
 
     /** In the first process the second; in the second one the bytes left of a frame. */
-    private static final Variable CHILD = Variable.B;
+    private static final SavedRegister CHILD = SavedRegister.B;
 
-    private static final Variable LEFT = Variable.B;
-    private static final Variable LENGTH = Variable.C;
+    private static final SavedRegister LEFT = SavedRegister.B;
+    private static final SavedRegister LENGTH = SavedRegister.C;
 
     private RelayProgram() {}
 
@@ -72,7 +72,7 @@ final class RelayProgram {
     private static void passAnswers(Assembler program) {
         program.call(
                         SystemCall.CLONE,
-                        value(Signals.SIGCHLD),
+                        value(SignalActions.SIGCHLD),
                         value(0),
                         value(0),
                         value(0),

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.builtin;
 
-import dev.kaptan.runtime.builtin.Operand.Variable;
+import dev.kaptan.runtime.builtin.Operand.SavedRegister;
 
 import java.util.Map;
 
@@ -17,7 +17,7 @@ final class X8664Assembler extends Assembler {
     }
 
     /** rbx, r13, r14: each can be the base of an address without further bytes. */
-    private static int register(Variable variable) {
+    private static int register(SavedRegister variable) {
         return switch (variable) {
             case A -> 3;
             case B -> 13;
@@ -36,9 +36,9 @@ final class X8664Assembler extends Assembler {
 
     private void load(int register, Operand operand) {
         switch (operand) {
-            case Operand.Value(int value) -> loadImmediate(register, value);
-            case Operand.Address(String label) -> loadImmediate(register, address(label));
-            case Operand.Kept(Variable variable) -> move(register, register(variable));
+            case Operand.Immediate(int value) -> loadImmediate(register, value);
+            case Operand.LabelAddress(String label) -> loadImmediate(register, address(label));
+            case Operand.VariableValue(SavedRegister variable) -> move(register, register(variable));
         }
     }
 
@@ -53,7 +53,7 @@ final class X8664Assembler extends Assembler {
     }
 
     @Override
-    Assembler keepResult(Variable in) {
+    Assembler keepResult(SavedRegister in) {
         return move(register(in), RAX);
     }
 
@@ -81,7 +81,7 @@ final class X8664Assembler extends Assembler {
 
     /** {@code mov byte [register + address], imm8}. */
     @Override
-    Assembler storeByte(String at, Variable offset, int value) {
+    Assembler storeByte(String at, SavedRegister offset, int value) {
         int register = register(offset);
         bytes(0x40 | register >> 3, 0xc6, 0x80 | register & 7).littleEndian(address(at), 4);
         return bytes(value);
@@ -89,7 +89,7 @@ final class X8664Assembler extends Assembler {
 
     /** {@code mov [address], r64}. */
     @Override
-    Assembler store(String at, Variable variable) {
+    Assembler store(String at, SavedRegister variable) {
         int register = register(variable);
         bytes(0x48 | register >> 3 << 2, 0x89, 0x04 | (register & 7) << 3, 0x25)
                 .littleEndian(address(at), 4);
@@ -97,14 +97,14 @@ final class X8664Assembler extends Assembler {
     }
 
     @Override
-    Assembler increment(Variable variable) {
+    Assembler increment(SavedRegister variable) {
         int register = register(variable);
         return bytes(0x48 | register >> 3, 0xff, 0xc0 | register & 7);
     }
 
     /** {@code sub r64, r64}. */
     @Override
-    Assembler subtract(Variable from, Variable amount) {
+    Assembler subtract(SavedRegister from, SavedRegister amount) {
         int to = register(from);
         int by = register(amount);
         return bytes(0x48 | by >> 3 << 2 | to >> 3, 0x29, 0xc0 | (by & 7) << 3 | to & 7);
@@ -112,7 +112,7 @@ final class X8664Assembler extends Assembler {
 
     /** {@code movzx r32, word [address]}. */
     @Override
-    Assembler loadShort(Variable into, String at) {
+    Assembler loadShort(SavedRegister into, String at) {
         int register = register(into);
         bytes(0x40 | register >> 3 << 2, 0x0f, 0xb7, 0x04 | (register & 7) << 3, 0x25)
                 .littleEndian(address(at), 4);
@@ -120,13 +120,13 @@ final class X8664Assembler extends Assembler {
     }
 
     @Override
-    Assembler recall(Variable variable) {
+    Assembler recall(SavedRegister variable) {
         return move(RAX, register(variable));
     }
 
     /** {@code cmp byte [register + address], imm8}, {@code je}, {@code inc}, {@code jmp}. */
     @Override
-    Assembler countUntil(String at, int value, Variable count) {
+    Assembler countUntil(String at, int value, SavedRegister count) {
         int register = register(count);
         loadImmediate(register, 0);
         bytes(0x40 | register >> 3, 0x80, 0xb8 | register & 7).littleEndian(address(at), 4);

@@ -1,20 +1,20 @@
 package dev.kaptan.runtime.cri;
 
 import dev.kaptan.runtime.Container;
-import dev.kaptan.runtime.ContainerDetails;
+import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExecResult;
+import dev.kaptan.runtime.ExtendedContainerStats;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.LayerReader;
 import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.PortConnection;
 import dev.kaptan.runtime.RegistryCredentials;
-import dev.kaptan.runtime.Resources;
-import dev.kaptan.runtime.RuntimeFailure;
-import dev.kaptan.runtime.RuntimeFailure.Kind;
 import dev.kaptan.runtime.RuntimeInfo;
 import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
@@ -22,11 +22,11 @@ import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.Subscription;
 import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.runtime.cri.network.CniBridgeNetwork;
+import dev.kaptan.runtime.cri.network.CniNetwork;
 import dev.kaptan.runtime.cri.network.CniSettings;
-import dev.kaptan.runtime.cri.network.EnginesNetwork;
-import dev.kaptan.runtime.cri.network.PodBridge;
-import dev.kaptan.runtime.cri.network.PodNetwork;
-import dev.kaptan.runtime.cri.stream.StreamingServer;
+import dev.kaptan.runtime.cri.network.EngineManagedNetwork;
+import dev.kaptan.runtime.cri.stream.StreamingServerClient;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,39 +44,39 @@ import java.util.function.Consumer;
 /** The runtime of one node on an engine that speaks CRI v1, which other nodes may use too. */
 public final class CriRuntime implements ContainerRuntime {
 
-    private final Engine engine;
-    private final PodNetwork network;
-    private final HostInfo host;
-    private final Sandboxes sandboxes;
-    private final Containers containers;
-    private final Images images;
-    private final ImageLayers layers;
-    private final Execs execs;
-    private final Attachments attachments;
-    private final Ports ports;
-    private final Logs logs;
-    private final Usage usage;
+    private final CriClient engine;
+    private final CniNetwork network;
+    private final CriRuntimeInfoReader host;
+    private final CriSandboxes sandboxes;
+    private final CriContainers containers;
+    private final CriImages images;
+    private final ContainerdLayerReader layers;
+    private final CriExecClient execs;
+    private final CriAttachClient attachments;
+    private final CriPortForwarder ports;
+    private final CriLogs logs;
+    private final CriStatsProvider usage;
     private final ScheduledExecutorService watchdog;
-    private final Set<Events> subscriptions = ConcurrentHashMap.newKeySet();
+    private final Set<CriEventWatcher> subscriptions = ConcurrentHashMap.newKeySet();
 
     private CriRuntime(CriSettings settings) {
-        this.engine = new Engine(settings.socket(), settings.callTimeout());
+        this.engine = new CriClient(settings.socket(), settings.callTimeout());
         this.network = network(engine, settings);
-        this.host = new HostInfo(engine, new Handlers(engine, settings.runtimeHandler()));
-        var starts = new Starts(settings.concurrentStarts());
-        this.sandboxes = new Sandboxes(engine, settings, network, starts);
-        this.containers = new Containers(engine, settings, sandboxes, starts);
-        this.images = new Images(engine);
-        this.layers = new ImageLayers(engine);
+        this.host = new CriRuntimeInfoReader(engine, new CriRuntimeHandlers(engine, settings.runtimeHandler()));
+        var starts = new StartLimiter(settings.concurrentStarts());
+        this.sandboxes = new CriSandboxes(engine, settings, network, starts);
+        this.containers = new CriContainers(engine, settings, sandboxes, starts);
+        this.images = new CriImages(engine);
+        this.layers = new ContainerdLayerReader(engine);
         this.watchdog =
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("engine-watchdog").factory());
-        var streams = new StreamingServer(settings.callTimeout(), watchdog);
-        this.execs = new Execs(engine, streams);
-        this.attachments = new Attachments(engine, containers, streams);
-        this.ports = new Ports(engine, streams);
-        this.logs = new Logs(engine, settings, containers, InstantSource.system());
-        this.usage = new Usage(engine, containers);
+        var streams = new StreamingServerClient(settings.callTimeout(), watchdog);
+        this.execs = new CriExecClient(engine, streams);
+        this.attachments = new CriAttachClient(engine, containers, streams);
+        this.ports = new CriPortForwarder(engine, streams);
+        this.logs = new CriLogs(engine, settings, containers, InstantSource.system());
+        this.usage = new CriStatsProvider(engine, containers);
     }
 
     /** Does not call the engine: it may come later. */
@@ -84,10 +84,10 @@ public final class CriRuntime implements ContainerRuntime {
         return new CriRuntime(settings);
     }
 
-    private static PodNetwork network(Engine engine, CriSettings settings) {
+    private static CniNetwork network(CriClient engine, CriSettings settings) {
         return switch (settings.network()) {
-            case CniSettings.Bridge bridge -> new PodBridge(settings.node(), bridge);
-            case CniSettings.Engines() -> new EnginesNetwork(new RuntimeConfig(engine)::tell);
+            case CniSettings.Bridge bridge -> new CniBridgeNetwork(settings.node(), bridge);
+            case CniSettings.EngineManaged() -> new EngineManagedNetwork(new RuntimeConfigUpdater(engine)::tell);
         };
     }
 
@@ -102,7 +102,7 @@ public final class CriRuntime implements ContainerRuntime {
         try {
             range = Cidr.parse(podCidr);
         } catch (IllegalArgumentException e) {
-            throw RuntimeFailure.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
+            throw ContainerRuntimeException.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
         }
         network.useRange(range);
     }
@@ -148,7 +148,7 @@ public final class CriRuntime implements ContainerRuntime {
     }
 
     @Override
-    public void updateResources(String containerId, Resources resources) {
+    public void updateResources(String containerId, ContainerResources resources) {
         containers.update(containerId, resources);
     }
 
@@ -229,7 +229,7 @@ public final class CriRuntime implements ContainerRuntime {
     }
 
     @Override
-    public @Nullable ContainerDetails details(String containerId) {
+    public @Nullable ExtendedContainerStats details(String containerId) {
         return usage.details(containerId);
     }
 
@@ -245,10 +245,10 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public Subscription onChange(Consumer<String> listener) {
-        Events events =
-                Events.follow(
+        CriEventWatcher events =
+                CriEventWatcher.follow(
                         engine,
-                        new EndWatch(containers, sandboxes),
+                        new ExitStatusPoller(containers, sandboxes),
                         id -> {
                             sandboxes.invalidate(id);
                             containers.invalidate(id);
@@ -264,7 +264,7 @@ public final class CriRuntime implements ContainerRuntime {
     /** Ends subscriptions; containers go on. */
     @Override
     public void close() {
-        subscriptions.forEach(Events::close);
+        subscriptions.forEach(CriEventWatcher::close);
         logs.close();
         watchdog.shutdownNow();
         engine.close();

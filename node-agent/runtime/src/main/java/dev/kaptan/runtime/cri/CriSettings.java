@@ -1,9 +1,9 @@
 package dev.kaptan.runtime.cri;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.cri.network.CniSettings;
+import static java.util.Objects.requireNonNull;
+
 
 import org.jspecify.annotations.Nullable;
 

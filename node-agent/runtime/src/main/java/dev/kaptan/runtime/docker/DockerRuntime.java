@@ -1,19 +1,19 @@
 package dev.kaptan.runtime.docker;
 
 import dev.kaptan.runtime.Container;
-import dev.kaptan.runtime.ContainerDetails;
+import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExecResult;
+import dev.kaptan.runtime.ExtendedContainerStats;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.LayerReader;
 import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.PortConnection;
 import dev.kaptan.runtime.RegistryCredentials;
-import dev.kaptan.runtime.Resources;
-import dev.kaptan.runtime.RuntimeFailure;
 import dev.kaptan.runtime.RuntimeInfo;
 import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
@@ -21,12 +21,12 @@ import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.Subscription;
 import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.docker.network.BridgeSetup;
+import dev.kaptan.runtime.docker.network.DefaultBridgeNetwork;
+import dev.kaptan.runtime.docker.network.DockerBridgeProvisioner;
+import dev.kaptan.runtime.docker.network.DockerPodNetwork;
 import dev.kaptan.runtime.docker.network.NetworkSettings;
-import dev.kaptan.runtime.docker.network.OwnBridge;
-import dev.kaptan.runtime.docker.network.PodNetwork;
-import dev.kaptan.runtime.docker.network.SharedBridge;
-import dev.kaptan.runtime.kernel.Cgroups;
+import dev.kaptan.runtime.docker.network.SharedBridgeNetwork;
+import dev.kaptan.runtime.kernel.CgroupStatsReader;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,22 +44,22 @@ import java.util.function.Consumer;
 /** The runtime of one node on a Docker engine, which other nodes may use too. */
 public final class DockerRuntime implements ContainerRuntime {
 
-    private final Engine engine;
+    private final DockerEngineClient engine;
     private final DockerSettings settings;
     private final ScheduledExecutorService watchdog;
-    private final Abilities abilities;
-    private final PodNetwork network;
-    private final HostInfo host;
-    private final Sandboxes sandboxes;
-    private final Containers containers;
-    private final Images images;
-    private final ImageLayers layers;
-    private final Execs execs;
-    private final Attachments attachments;
-    private final Ports ports;
-    private final Logs logs;
-    private final Usage usage;
-    private final Set<Events> subscriptions = ConcurrentHashMap.newKeySet();
+    private final HostFeatureDetector abilities;
+    private final DockerPodNetwork network;
+    private final DockerRuntimeInfoReader host;
+    private final DockerSandboxes sandboxes;
+    private final DockerContainers containers;
+    private final DockerImages images;
+    private final DockerLayerReader layers;
+    private final DockerExecClient execs;
+    private final DockerAttachClient attachments;
+    private final DockerPortForwarder ports;
+    private final DockerLogs logs;
+    private final DockerStatsProvider usage;
+    private final Set<DockerEventWatcher> subscriptions = ConcurrentHashMap.newKeySet();
 
     /**
      * Does not call the engine: it may come later.
@@ -69,30 +69,30 @@ public final class DockerRuntime implements ContainerRuntime {
     public DockerRuntime(DockerSettings settings, Clock clock, ScheduledExecutorService watchdog) {
         this.settings = settings;
         this.watchdog = watchdog;
-        this.engine = Engine.at(settings, watchdog);
-        this.abilities = new Abilities(new Probe(engine, settings.node()));
-        var starts = new Starts(engine, settings.concurrentStarts());
+        this.engine = DockerEngineClient.at(settings, watchdog);
+        this.abilities = new HostFeatureDetector(new FeatureProbeRunner(engine, settings.node()));
+        var starts = new DockerContainerStarter(engine, settings.concurrentStarts());
         this.network = network(engine, settings);
-        this.host = new HostInfo(engine, abilities);
-        this.sandboxes = new Sandboxes(engine, settings.node(), network, abilities, starts);
-        this.containers = new Containers(engine, settings, abilities, starts);
-        this.images = new Images(engine);
-        this.layers = new ImageLayers(engine);
-        this.execs = new Execs(engine, watchdog);
-        this.attachments = new Attachments(engine);
-        this.ports = new Ports(execs);
-        this.logs = new Logs(engine);
-        this.usage = new Usage(engine, Cgroups.ofHost(), clock);
+        this.host = new DockerRuntimeInfoReader(engine, abilities);
+        this.sandboxes = new DockerSandboxes(engine, settings.node(), network, abilities, starts);
+        this.containers = new DockerContainers(engine, settings, abilities, starts);
+        this.images = new DockerImages(engine);
+        this.layers = new DockerLayerReader(engine);
+        this.execs = new DockerExecClient(engine, watchdog);
+        this.attachments = new DockerAttachClient(engine);
+        this.ports = new DockerPortForwarder(execs);
+        this.logs = new DockerLogs(engine);
+        this.usage = new DockerStatsProvider(engine, CgroupStatsReader.ofHost(), clock);
     }
 
-    private static PodNetwork network(Engine engine, DockerSettings settings) {
+    private static DockerPodNetwork network(DockerEngineClient engine, DockerSettings settings) {
         return switch (settings.network()) {
-            case NetworkSettings.Own() -> new OwnBridge(engine.commands());
-            case NetworkSettings.Shared shared ->
-                    new SharedBridge(
+            case NetworkSettings.DefaultBridge() -> new DefaultBridgeNetwork(engine.commands());
+            case NetworkSettings.SharedNetwork shared ->
+                    new SharedBridgeNetwork(
                             shared,
-                            new BridgeSetup(engine.commands()),
-                            () -> Sandboxes.takenAddresses(engine, settings.node()));
+                            new DockerBridgeProvisioner(engine.commands()),
+                            () -> DockerSandboxes.takenAddresses(engine, settings.node()));
         };
     }
 
@@ -114,7 +114,7 @@ public final class DockerRuntime implements ContainerRuntime {
         try {
             network.useRange(Cidr.parse(podCidr));
         } catch (IllegalArgumentException e) {
-            throw RuntimeFailure.of(RuntimeFailure.Kind.NETWORK, String.valueOf(e.getMessage()), e);
+            throw ContainerRuntimeException.of(ContainerRuntimeException.Kind.NETWORK, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -164,7 +164,7 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public void updateResources(String containerId, Resources resources) {
+    public void updateResources(String containerId, ContainerResources resources) {
         containers.update(containerId, resources);
     }
 
@@ -245,7 +245,7 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public @Nullable ContainerDetails details(String containerId) {
+    public @Nullable ExtendedContainerStats details(String containerId) {
         return usage.details(containerId);
     }
 
@@ -261,8 +261,8 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public Subscription onChange(Consumer<String> listener) {
-        Events events =
-                Events.follow(
+        DockerEventWatcher events =
+                DockerEventWatcher.follow(
                         engine,
                         settings.node(),
                         id -> {
@@ -280,7 +280,7 @@ public final class DockerRuntime implements ContainerRuntime {
     /** Ends subscriptions; containers go on. */
     @Override
     public void close() {
-        subscriptions.forEach(Events::close);
+        subscriptions.forEach(DockerEventWatcher::close);
         abilities.close();
         watchdog.shutdownNow();
     }

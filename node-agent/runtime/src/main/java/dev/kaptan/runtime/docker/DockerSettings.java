@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.docker;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.docker.network.NetworkSettings;
 import dev.kaptan.runtime.http.EngineAddress;
+import static java.util.Objects.requireNonNull;
+
 
 import java.time.Duration;
 
@@ -54,7 +54,7 @@ public record DockerSettings(
         return new DockerSettings(
                 node,
                 new EngineAddress(dockerHost),
-                new NetworkSettings.Shared(network, Cidr.parse(clusterCidr)),
+                new NetworkSettings.SharedNetwork(network, Cidr.parse(clusterCidr)),
                 LogRotation.kubelets(),
                 Duration.ofSeconds(60),
                 16,

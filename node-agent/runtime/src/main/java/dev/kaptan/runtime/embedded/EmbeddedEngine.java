@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.RuntimeFailure;
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
-import dev.kaptan.runtime.embedded.EngineConfig.Snapshotter;
+import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,30 +28,29 @@ public final class EmbeddedEngine {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedEngine.class);
 
     private final EngineSettings settings;
-    private final EngineFiles files;
-    private final EngineProcess process;
-    private final EngineLog log;
+    private final EngineDirectoryLayout files;
+    private final ContainerdProcess process;
+    private final ContainerdLogRotator log;
 
     /**
      * Changes nothing yet.
-     *
-     * @throws RuntimeFailure if the directory's path is too long for a socket
+     * @throws ContainerRuntimeException if the directory's path is too long for a socket
      */
     public EmbeddedEngine(EngineSettings settings) {
         this.settings = settings;
-        this.files = new EngineFiles(settings.directory());
-        this.process = new EngineProcess(files);
-        this.log = new EngineLog(files.log());
+        this.files = new EngineDirectoryLayout(settings.directory());
+        this.process = new ContainerdProcess(files);
+        this.log = new ContainerdLogRotator(files.log());
     }
 
     /** Whether an engine was started in this directory and not removed. */
     public static boolean isSetUp(Path directory) {
-        return Files.exists(directory.resolve(EngineFiles.CONFIG));
+        return Files.exists(directory.resolve(EngineDirectoryLayout.CONFIG));
     }
 
     /** Where all nodes record their image pulls, also if the engine is Docker. */
     public static Path pullRecords(Path directory) {
-        return directory.resolve(EngineFiles.PULL_RECORDS);
+        return directory.resolve(EngineDirectoryLayout.PULL_RECORDS);
     }
 
     /**
@@ -60,31 +59,30 @@ public final class EmbeddedEngine {
      */
     public static Cidr podRange(Path directory) {
         try {
-            return PodRange.ofMachine().of(new EngineFiles(directory));
+            return PodCidrAllocator.ofMachine().of(new EngineDirectoryLayout(directory));
         } catch (IOException e) {
-            throw Failures.of(e, directory);
+            throw EngineSetupErrors.of(e, directory);
         }
     }
 
     /**
      * Gives the engine of a directory the range of a cluster that the machine joins.
-     *
-     * @throws RuntimeFailure if another cluster of the machine has it
+     * @throws ContainerRuntimeException if another cluster of the machine has it
      */
     public static void usePodRange(Path directory, Cidr range) {
         try {
-            PodRange.ofMachine().use(range, new EngineFiles(directory));
+            PodCidrAllocator.ofMachine().use(range, new EngineDirectoryLayout(directory));
         } catch (IOException e) {
-            throw Failures.of(e, directory);
+            throw EngineSetupErrors.of(e, directory);
         }
     }
 
     /** The range that the engine of a directory has taken already; null for none. */
     public static @Nullable Cidr takenPodRange(Path directory) {
         try {
-            return PodRange.written(directory.resolve(EngineFiles.POD_RANGE));
+            return PodCidrAllocator.written(directory.resolve(EngineDirectoryLayout.POD_RANGE));
         } catch (IOException e) {
-            throw Failures.of(e, directory);
+            throw EngineSetupErrors.of(e, directory);
         }
     }
 
@@ -94,7 +92,7 @@ public final class EmbeddedEngine {
      * @param logs where the logs of the node's containers are kept
      */
     public static CriSettings client(Path directory, String node, Path logs, Cidr podRange) {
-        var files = new EngineFiles(directory);
+        var files = new EngineDirectoryLayout(directory);
         var network =
                 new CniSettings.Bridge(
                         files.network(node),
@@ -106,36 +104,34 @@ public final class EmbeddedEngine {
     }
 
     /**
-     * Returns when the engine serves. Brings what is missing; goes on where an earlier call failed;
-     * leaves an engine alone that runs with these settings.
-     *
+     * Returns when the engine serves. Brings what is missing; goes on where an earlier call failed; leaves an engine alone that runs with these settings.
      * @param progress is told of each step that takes long
-     * @throws RuntimeFailure {@code ENGINE_UNAVAILABLE} with one line that says what to do
+     * @throws ContainerRuntimeException {@code ENGINE_UNAVAILABLE} with one line that says what to do
      */
     public void start(Consumer<String> progress) throws InterruptedException {
         try (var _ = DirectoryLock.acquire(files.directory())) {
-            var programs = new Installation(settings, progress).programs();
+            var programs = new EngineInstaller(settings, progress).programs();
             prepare(programs);
-            var snapshotter = OverlayTrial.below(files.directory());
+            var snapshotter = OverlaySupportCheck.below(files.directory());
             var config =
-                    NetworkVariables.of(System.getenv()).comment()
-                            + new EngineConfig(files, programs, settings.nodes(), snapshotter)
+                    RegistryEnvironment.of(System.getenv()).comment()
+                            + new ContainerdConfig(files, programs, settings.nodes(), snapshotter)
                                     .text();
             if (snapshotter == Snapshotter.NATIVE && !config.equals(written())) {
-                progress.accept(OverlayTrial.REFUSED.formatted(files.directory()));
+                progress.accept(OverlaySupportCheck.REFUSED.formatted(files.directory()));
             }
             if (process.find().isEmpty() || !process.answers() || !config.equals(written())) {
                 process.stop();
                 Files.writeString(files.config(), config);
                 process.start(programs, System.getenv());
             }
-            new BuiltInImages(programs, files).load();
+            new BuiltInImageImporter(programs, files).load();
         } catch (IOException e) {
-            throw Failures.of(e, settings.directory());
+            throw EngineSetupErrors.of(e, settings.directory());
         }
     }
 
-    private void prepare(Programs programs) throws IOException {
+    private void prepare(EngineBinaries programs) throws IOException {
         for (var node : settings.nodes()) {
             Files.createDirectories(files.network(node));
         }
@@ -184,7 +180,7 @@ public final class EmbeddedEngine {
     /** What the engine of a directory waits for, or why it does not run; null if all is well. */
     public static @Nullable String waitsFor(Path directory) {
         try {
-            return Files.readString(new EngineFiles(directory).news());
+            return Files.readString(new EngineDirectoryLayout(directory).news());
         } catch (IOException e) {
             return null;
         }
@@ -203,15 +199,15 @@ public final class EmbeddedEngine {
      */
     public static void remove(Path directory) {
         var path = directory.toAbsolutePath().normalize();
-        if (EngineFiles.excessOf(path) > 0) {
+        if (EngineDirectoryLayout.excessOf(path) > 0) {
             return; // no engine can have been there
         }
         try {
-            new Removal(new EngineFiles(path)).run();
+            new EngineUninstaller(new EngineDirectoryLayout(path)).run();
         } catch (IOException e) {
-            throw Failures.unavailable(
+            throw EngineSetupErrors.unavailable(
                     "the container engine in %s cannot be removed: %s"
-                            .formatted(directory, Failures.words(e)));
+                            .formatted(directory, EngineSetupErrors.words(e)));
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * @param nodes that use the engine, each by a runtime handler of its name
  */
 public record EngineSettings(
-        Path directory, Path programs, List<Archive> archives, List<String> nodes) {
+        Path directory, Path programs, List<ReleaseArchive> archives, List<String> nodes) {
 
     public EngineSettings {
         directory = directory.toAbsolutePath().normalize();
@@ -28,7 +28,7 @@ public record EngineSettings(
     /** The usual ones, with the programs below the directory. */
     public static EngineSettings of(Path directory, List<String> nodes) {
         return new EngineSettings(
-                directory, directory.resolve(EngineFiles.PROGRAMS), List.of(), nodes);
+                directory, directory.resolve(EngineDirectoryLayout.PROGRAMS), List.of(), nodes);
     }
 
     /** The same, with programs that stay when the engine is removed. */
@@ -37,7 +37,7 @@ public record EngineSettings(
     }
 
     /** The same, with the programs taken from archives. */
-    public EngineSettings withArchives(List<Archive> others) {
+    public EngineSettings withArchives(List<ReleaseArchive> others) {
         return new EngineSettings(directory, programs, others, nodes);
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.RuntimeFailure;
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.host.FileTrees;
 
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ public final class NetworkTools {
      * @param directory see {@link #directory}
      */
     public NetworkTools(Path directory) {
-        this(directory, Programs::machineHas, List.of());
+        this(directory, EngineBinaries::machineHas, List.of());
     }
 
     NetworkTools(Path directory, Predicate<String> hostHas, List<String> aptSettings) {
@@ -55,7 +55,7 @@ public final class NetworkTools {
 
     /** Where the tools are kept below a cluster's engine directory. */
     public static Path directory(Path engineDirectory) {
-        return engineDirectory.resolve(EngineFiles.TOOLS);
+        return engineDirectory.resolve(EngineDirectoryLayout.TOOLS);
     }
 
     /** The folder with the programs, to be searched before the host's; it may not exist. */
@@ -70,7 +70,7 @@ public final class NetworkTools {
     /** Whether a program is missing and apt is there to fetch it. */
     public boolean needsFetch() {
         return PACKAGES.keySet().stream().anyMatch(name -> !hostHas.test(name) && !isFetched(name))
-                && DebianPackages.available();
+                && AptPackageFetcher.available();
     }
 
     private boolean isFetched(String name) {
@@ -97,15 +97,15 @@ public final class NetworkTools {
      */
     public void fetch(Consumer<String> progress) throws IOException, InterruptedException {
         try (var _ = DirectoryLock.acquire(directory)) {
-            install(new DebianPackages(packages().downloads(), progress, aptSettings));
+            install(new AptPackageFetcher(packages().downloads(), progress, aptSettings));
             Files.deleteIfExists(directory.resolve(FAILURE));
-        } catch (RuntimeFailure failure) {
+        } catch (ContainerRuntimeException failure) {
             Files.writeString(directory.resolve(FAILURE), String.valueOf(failure.getMessage()));
         }
     }
 
     /** The caller holds the lock of the directory. */
-    void install(DebianPackages apt) throws IOException {
+    void install(AptPackageFetcher apt) throws IOException {
         var names =
                 PACKAGES.keySet().stream()
                         .filter(name -> hasWrapper(name) || !hostHas.test(name))
@@ -123,7 +123,7 @@ public final class NetworkTools {
             FileTrees.delete(packages().staging());
         }
         for (var name : names) {
-            Wrappers.write(bin().resolve(name), home, home);
+            WrapperScripts.write(bin().resolve(name), home, home);
         }
         packages().cleanUp();
     }

@@ -26,7 +26,7 @@ public record FileSystemUsage(
         long capacityBytes, long availableBytes, long usedBytes, long inodes, long inodesFree) {
 
     /** Java's own {@code FileStore} knows no inodes. */
-    private static final class Native {
+    private static final class Statvfs {
 
         /** More than any libc's {@code struct statvfs} of 64-bit Linux takes. */
         private static final long SIZE = 256;
@@ -81,7 +81,7 @@ public record FileSystemUsage(
      */
     public static FileSystemUsage of(Path path) throws IOException {
         if (System.getProperty("os.name").equals("Linux")) {
-            return Native.of(path);
+            return Statvfs.of(path);
         }
         var store = Files.getFileStore(path);
         return new FileSystemUsage(

@@ -58,10 +58,10 @@ final class EngineConnection implements AutoCloseable {
             return InputStream.nullInputStream();
         }
         if ("chunked".equalsIgnoreCase(head.header("Transfer-Encoding"))) {
-            return new ChunkedBody(in);
+            return new ChunkedInputStream(in);
         }
         String length = head.header("Content-Length");
-        return length == null ? in : new FixedBody(in, Long.parseLong(length));
+        return length == null ? in : new ContentLengthInputStream(in, Long.parseLong(length));
     }
 
     /** Of an upgraded connection; closing it is the half-close. */

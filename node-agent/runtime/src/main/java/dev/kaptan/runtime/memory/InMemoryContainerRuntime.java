@@ -1,26 +1,26 @@
 package dev.kaptan.runtime.memory;
 
-import dev.kaptan.runtime.Ability;
 import dev.kaptan.runtime.Container;
-import dev.kaptan.runtime.ContainerDetails;
-import dev.kaptan.runtime.ContainerDetails.Disk;
-import dev.kaptan.runtime.ContainerDetails.Interface;
-import dev.kaptan.runtime.ContainerDetails.Throttling;
-import dev.kaptan.runtime.ContainerDetails.Traffic;
+import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerSpec;
-import dev.kaptan.runtime.ContainerState.Cause;
+import dev.kaptan.runtime.ContainerState.ExitCause;
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExecResult;
+import dev.kaptan.runtime.ExtendedContainerStats;
+import dev.kaptan.runtime.ExtendedContainerStats.CpuThrottling;
+import dev.kaptan.runtime.ExtendedContainerStats.DiskIoStats;
+import dev.kaptan.runtime.ExtendedContainerStats.InterfaceStats;
+import dev.kaptan.runtime.ExtendedContainerStats.TrafficCounters;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.LayerReader;
 import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.PortConnection;
 import dev.kaptan.runtime.RegistryCredentials;
-import dev.kaptan.runtime.Resources;
-import dev.kaptan.runtime.RuntimeFailure;
-import dev.kaptan.runtime.RuntimeFailure.Kind;
+import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.RuntimeHandler;
 import dev.kaptan.runtime.RuntimeInfo;
 import dev.kaptan.runtime.Sandbox;
@@ -56,28 +56,28 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     private static final RuntimeInfo SMALL = described("memory", 4, 8L << 30);
 
     private final Clock clock;
-    private final Script script;
+    private final ContainerScript script;
     private final AtomicLong lastId = new AtomicLong();
-    private final MemorySandboxes sandboxes = new MemorySandboxes();
-    private final MemoryContainers containers;
-    private final MemoryImages images = new MemoryImages();
+    private final InMemorySandboxStore sandboxes = new InMemorySandboxStore();
+    private final InMemoryContainerStore containers;
+    private final InMemoryImageStore images = new InMemoryImageStore();
     private final Map<String, byte[]> layers = new ConcurrentHashMap<>();
-    private final MemoryChanges changes = new MemoryChanges();
+    private final InMemoryChangeNotifier changes = new InMemoryChangeNotifier();
     private final RuntimeInfo info;
     private volatile boolean available = true;
 
-    public InMemoryContainerRuntime(Clock clock, Script script) {
+    public InMemoryContainerRuntime(Clock clock, ContainerScript script) {
         this(clock, script, SMALL);
     }
 
     /**
      * @param info what it says of itself, see {@link #described}
      */
-    public InMemoryContainerRuntime(Clock clock, Script script, RuntimeInfo info) {
+    public InMemoryContainerRuntime(Clock clock, ContainerScript script, RuntimeInfo info) {
         this.info = info;
         this.clock = clock;
         this.script = script;
-        this.containers = new MemoryContainers(clock, script);
+        this.containers = new InMemoryContainerStore(clock, script);
     }
 
     /** An image that is there already. */
@@ -105,7 +105,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     }
 
     /** The container ends by itself. */
-    public void end(String containerId, int exitCode, Cause cause) {
+    public void end(String containerId, int exitCode, ExitCause cause) {
         announceIf(
                 containers.change(containerId, c -> c.ended(clock.instant(), exitCode, cause)),
                 containerId);
@@ -134,7 +134,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
                 "amd64",
                 cpus,
                 memoryBytes,
-                EnumSet.complementOf(EnumSet.of(Ability.CDI)),
+                EnumSet.complementOf(EnumSet.of(RuntimeFeature.CDI)),
                 List.of(new RuntimeHandler("", true)));
     }
 
@@ -143,7 +143,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         try {
             sandboxes.useRange(Cidr.parse(podCidr));
         } catch (IllegalArgumentException e) {
-            throw RuntimeFailure.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
+            throw ContainerRuntimeException.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -184,10 +184,10 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     public String createContainer(String sandboxId, ContainerSpec spec) {
         checkAvailable();
         if (sandboxes.find(sandboxId) == null) {
-            throw RuntimeFailure.notFound(sandboxId);
+            throw ContainerRuntimeException.notFound(sandboxId);
         }
         if (images.find(spec.imageId()) == null) {
-            throw RuntimeFailure.of(
+            throw ContainerRuntimeException.of(
                     Kind.IMAGE_NOT_FOUND, "No such image: " + spec.imageReference());
         }
         String id = nextId();
@@ -199,11 +199,11 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     @Override
     public void startContainer(String containerId) {
         checkAvailable();
-        MemoryContainer container = containers.get(containerId);
+        InMemoryContainer container = containers.get(containerId);
         announceIf(containers.change(containerId, c -> c.started(clock.instant())), containerId);
         String failure = container.behaviour().startFailure();
         if (failure != null) {
-            throw RuntimeFailure.of(Kind.START, failure);
+            throw ContainerRuntimeException.of(Kind.START, failure);
         }
     }
 
@@ -214,13 +214,13 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public void updateResources(String containerId, Resources resources) {
+    public void updateResources(String containerId, ContainerResources resources) {
         running(containerId);
         containers.change(containerId, c -> c.resized(resources));
     }
 
     /** What the container may use now. */
-    public Resources resources(String containerId) {
+    public ContainerResources resources(String containerId) {
         return containers.get(containerId).spec().resources();
     }
 
@@ -233,7 +233,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     @Override
     public @Nullable Container container(String containerId) {
         checkAvailable();
-        MemoryContainer container = containers.find(containerId);
+        InMemoryContainer container = containers.find(containerId);
         return container == null ? null : container.view();
     }
 
@@ -261,7 +261,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         checkAvailable();
         Image image = images.find(imageId);
         if (image == null) {
-            throw RuntimeFailure.of(Kind.IMAGE_NOT_FOUND, "No such image: " + imageId);
+            throw ContainerRuntimeException.of(Kind.IMAGE_NOT_FOUND, "No such image: " + imageId);
         }
         byte[] layer = layers.get(image.tags().getFirst());
         if (layer != null) {
@@ -295,7 +295,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     public StreamSession openExec(String containerId, List<String> command, StreamOptions options) {
         Container container = running(containerId);
         refuse(Kind.EXEC);
-        return MemorySession.start(options, stdin -> script.exec(container, command, stdin));
+        return InMemoryStreamSession.start(options, stdin -> script.exec(container, command, stdin));
     }
 
     /** Not simulated. */
@@ -303,20 +303,20 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     public StreamSession openAttach(String containerId, StreamOptions options) {
         running(containerId);
         refuse(Kind.EXEC);
-        throw RuntimeFailure.of(Kind.EXEC, "the in-memory runtime cannot attach to containers");
+        throw ContainerRuntimeException.of(Kind.EXEC, "the in-memory runtime cannot attach to containers");
     }
 
     /** Not simulated. */
     @Override
     public PortConnection openPort(String sandboxId, int port) {
         refuse(Kind.NETWORK);
-        throw RuntimeFailure.of(Kind.NETWORK, "the in-memory runtime has no network");
+        throw ContainerRuntimeException.of(Kind.NETWORK, "the in-memory runtime has no network");
     }
 
     private void refuse(Kind kind) {
         var words = script.refusal();
         if (words != null) {
-            throw RuntimeFailure.of(kind, words);
+            throw ContainerRuntimeException.of(kind, words);
         }
     }
 
@@ -325,7 +325,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
             throws InterruptedException {
         checkAvailable();
         try {
-            MemoryLog.write(containers.get(containerId), options, sink);
+            InMemoryLogWriter.write(containers.get(containerId), options, sink);
         } catch (IOException e) {
             return;
         }
@@ -335,7 +335,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     }
 
     private boolean isRunning(String containerId) {
-        MemoryContainer container = containers.find(containerId);
+        InMemoryContainer container = containers.find(containerId);
         return container != null && container.isRunning();
     }
 
@@ -343,7 +343,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     @Override
     public @Nullable ContainerUsage usage(String containerId) {
         checkAvailable();
-        MemoryContainer container = containers.find(containerId);
+        InMemoryContainer container = containers.find(containerId);
         if (container == null || !container.isRunning()) {
             return null;
         }
@@ -353,19 +353,19 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
 
     /** Simulated containers neither read nor write, and nobody holds them back. */
     @Override
-    public @Nullable ContainerDetails details(String containerId) {
+    public @Nullable ExtendedContainerStats details(String containerId) {
         checkAvailable();
-        MemoryContainer container = containers.find(containerId);
+        InMemoryContainer container = containers.find(containerId);
         if (container == null || !container.isRunning()) {
             return null;
         }
         boolean limited = container.spec().resources().cpuQuotaMicros() > 0;
-        return new ContainerDetails(
+        return new ExtendedContainerStats(
                 0,
                 0,
-                limited ? new Throttling(0, 0, 0) : null,
-                List.of(new Disk("/dev/simulated", 0, 0, 0, 0)),
-                List.of(new Interface("eth0", Traffic.NONE, Traffic.NONE)));
+                limited ? new CpuThrottling(0, 0, 0) : null,
+                List.of(new DiskIoStats("/dev/simulated", 0, 0, 0, 0)),
+                List.of(new InterfaceStats("eth0", TrafficCounters.NONE, TrafficCounters.NONE)));
     }
 
     /** Simulated containers write nothing. */
@@ -390,9 +390,9 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
 
     private Container running(String containerId) {
         checkAvailable();
-        MemoryContainer container = containers.get(containerId);
+        InMemoryContainer container = containers.get(containerId);
         if (!container.isRunning()) {
-            throw RuntimeFailure.of(Kind.EXEC, "Container " + containerId + " is not running");
+            throw ContainerRuntimeException.of(Kind.EXEC, "Container " + containerId + " is not running");
         }
         return container.view();
     }
@@ -409,7 +409,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
 
     private void checkAvailable() {
         if (!available) {
-            throw RuntimeFailure.of(
+            throw ContainerRuntimeException.of(
                     Kind.ENGINE_UNAVAILABLE, "the in-memory runtime was made unavailable");
         }
     }

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.adapter;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.runtime.RuntimeFailure;
-import dev.kaptan.runtime.RuntimeFailure.Kind;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,7 +58,7 @@ class ImageReferenceTest {
     void refusesWhatIsNone(String reference) {
         assertThatThrownBy(() -> ImageReference.check(reference))
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.INVALID_IMAGE_NAME));
     }
 

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.builtin;
 
+import dev.kaptan.runtime.Eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.runtime.Eventually;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,7 @@ class PauseProgramTest {
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "INT"})
     void waitsUntilItIsAskedToEnd(String signal, @TempDir Path directory) throws Exception {
-        Process process = Running.start(BuiltInImage.PAUSE, "pause", directory);
+        Process process = ProgramLauncher.start(BuiltInImage.PAUSE, "pause", directory);
         Eventually.within(Duration.ofSeconds(30), "it waits for signals", () -> sleeps(process));
         new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start().waitFor();
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).as("it ends").isTrue();

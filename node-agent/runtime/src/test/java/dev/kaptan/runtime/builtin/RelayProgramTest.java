@@ -87,7 +87,7 @@ class RelayProgramTest {
     }
 
     private Process start(int port) throws IOException {
-        Process relay = Running.start(BuiltInImage.PAUSE, "relay", directory);
+        Process relay = ProgramLauncher.start(BuiltInImage.PAUSE, "relay", directory);
         byte[] twice = {(byte) (port >> 8), (byte) port, (byte) (port >> 8), (byte) port};
         relay.getOutputStream().write(twice);
         relay.getOutputStream().flush();

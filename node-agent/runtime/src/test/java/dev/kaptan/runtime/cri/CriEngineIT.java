@@ -1,26 +1,26 @@
 package dev.kaptan.runtime.cri;
 
+import dev.kaptan.runtime.CollectingLogSink;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.ContainerState;
+import dev.kaptan.runtime.Eventually;
+import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.LocalRegistry;
+import dev.kaptan.runtime.LogFollower;
+import dev.kaptan.runtime.LogOptions;
+import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.RegistryCredentials;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.TestCommands;
+import dev.kaptan.runtime.TestServers;
+import dev.kaptan.runtime.TestSpecs;
+import dev.kaptan.runtime.cri.network.CniBridgeNetwork;
+import dev.kaptan.runtime.cri.network.CniSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.runtime.CollectedLog;
-import dev.kaptan.runtime.ContainerRuntime;
-import dev.kaptan.runtime.ContainerState;
-import dev.kaptan.runtime.Eventually;
-import dev.kaptan.runtime.Follower;
-import dev.kaptan.runtime.Image;
-import dev.kaptan.runtime.LocalRegistry;
-import dev.kaptan.runtime.LogOptions;
-import dev.kaptan.runtime.LogRotation;
-import dev.kaptan.runtime.Programs;
-import dev.kaptan.runtime.RegistryCredentials;
-import dev.kaptan.runtime.RuntimeFailure;
-import dev.kaptan.runtime.RuntimeFailure.Kind;
-import dev.kaptan.runtime.SandboxSpec;
-import dev.kaptan.runtime.Servers;
-import dev.kaptan.runtime.Specs;
-import dev.kaptan.runtime.cri.network.CniSettings;
-import dev.kaptan.runtime.cri.network.PodBridge;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,15 +66,15 @@ class CriEngineIT {
     void findsEverythingAgainWhenTheEngineComesBack() throws Exception {
         Set<String> hints = ConcurrentHashMap.newKeySet();
         runtime.onChange(hints::add);
-        var spec = SandboxSpec.plain(Specs.pod("survivor"), 0);
-        String id = Servers.start(runtime, spec, Programs.GREETS_THEN_WAITS);
-        var log = new CollectedLog();
-        var follower = new Follower(runtime, id, log);
+        var spec = SandboxSpec.plain(TestSpecs.pod("survivor"), 0);
+        String id = TestServers.start(runtime, spec, TestCommands.GREETS_THEN_WAITS);
+        var log = new CollectingLogSink();
+        var follower = new LogFollower(runtime, id, log);
         Eventually.within(PATIENCE, "first line", () -> log.stdout().equals("hello\n"));
         containerd.stop();
         assertThatThrownBy(() -> runtime.containers())
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.ENGINE_UNAVAILABLE));
         hints.clear();
         containerd.startAgain();
@@ -91,14 +91,14 @@ class CriEngineIT {
     void losesNoLineWhileLogsAreRotated() throws Exception {
         var script = "for i in $(seq 40); do seq $((i * 100 - 99)) $((i * 100)); sleep 0.05; done";
         String id =
-                Servers.start(
+                TestServers.start(
                         runtime,
-                        SandboxSpec.plain(Specs.pod("talker"), 0),
+                        SandboxSpec.plain(TestSpecs.pod("talker"), 0),
                         List.of("sh", "-c", script));
-        var followed = new CollectedLog();
-        var follower = new Follower(runtime, id, followed);
+        var followed = new CollectingLogSink();
+        var follower = new LogFollower(runtime, id, followed);
         var settings = containerd.settings("a").with(new LogRotation("8k", 100));
-        try (var engine = new Engine(settings.socket(), settings.callTimeout());
+        try (var engine = new CriClient(settings.socket(), settings.callTimeout());
                 var logs = logs(engine, settings)) {
             while (!follower.isDone()) {
                 logs.rotate();
@@ -110,7 +110,7 @@ class CriEngineIT {
                         .mapToObj(i -> i + "\n")
                         .collect(Collectors.joining());
         assertThat(followed.stdout()).isEqualTo(expected);
-        var read = new CollectedLog();
+        var read = new CollectingLogSink();
         runtime.readLogs(id, LogOptions.all(), read);
         assertThat(read.stdout()).isEqualTo(expected);
         try (var files = Files.walk(settings.logDirectory())) {
@@ -118,12 +118,12 @@ class CriEngineIT {
         }
     }
 
-    private static Logs logs(Engine engine, CriSettings settings) {
-        var network = new PodBridge(settings.node(), (CniSettings.Bridge) settings.network());
-        var starts = new Starts(1);
-        var sandboxes = new Sandboxes(engine, settings, network, starts);
-        var containers = new Containers(engine, settings, sandboxes, starts);
-        return new Logs(engine, settings, containers, InstantSource.system());
+    private static CriLogs logs(CriClient engine, CriSettings settings) {
+        var network = new CniBridgeNetwork(settings.node(), (CniSettings.Bridge) settings.network());
+        var starts = new StartLimiter(1);
+        var sandboxes = new CriSandboxes(engine, settings, network, starts);
+        var containers = new CriContainers(engine, settings, sandboxes, starts);
+        return new CriLogs(engine, settings, containers, InstantSource.system());
     }
 
     @Test
@@ -150,7 +150,7 @@ class CriEngineIT {
     private void assertPullFails(String reference, RegistryCredentials credentials) {
         assertThatThrownBy(() -> runtime.pullImage(reference, credentials))
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.IMAGE_PULL))
                 .hasMessageContaining("private/thing:1");
     }
@@ -161,10 +161,10 @@ class CriEngineIT {
 
     @Test
     void keepsAnImageThatAContainerUses() {
-        Servers.start(runtime, SandboxSpec.plain(Specs.pod("user"), 0), Programs.FOREVER);
-        String id = runtime.image(Specs.BUSYBOX).id();
+        TestServers.start(runtime, SandboxSpec.plain(TestSpecs.pod("user"), 0), TestCommands.FOREVER);
+        String id = runtime.image(TestSpecs.BUSYBOX).id();
         assertThatThrownBy(() -> runtime.removeImage(id))
-                .isInstanceOf(RuntimeFailure.class)
+                .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("is being used by");
         assertThat(runtime.image(id)).isNotNull();
     }

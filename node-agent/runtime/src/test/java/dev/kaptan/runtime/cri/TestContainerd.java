@@ -1,16 +1,16 @@
 package dev.kaptan.runtime.cri;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.NodeUnderTest;
-import dev.kaptan.runtime.RuntimeFailure;
-import dev.kaptan.runtime.Specs;
-import dev.kaptan.runtime.adapter.Execution;
+import dev.kaptan.runtime.TestSpecs;
+import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.EngineSettings;
 import dev.kaptan.runtime.embedded.TestEngine;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -40,7 +40,7 @@ final class TestContainerd implements AutoCloseable {
     }
 
     private static byte[] busybox() throws IOException, InterruptedException {
-        var save = new ProcessBuilder("docker", "save", Specs.BUSYBOX).start();
+        var save = new ProcessBuilder("docker", "save", TestSpecs.BUSYBOX).start();
         byte[] archive = save.getInputStream().readAllBytes();
         assertThat(save.waitFor()).as("docker save").isZero();
         return archive;
@@ -48,7 +48,7 @@ final class TestContainerd implements AutoCloseable {
 
     static boolean canRun() {
         return TestEngine.canRun()
-                && Execution.of("docker", "image", "inspect", Specs.BUSYBOX).succeeded();
+                && ProcessResult.of("docker", "image", "inspect", TestSpecs.BUSYBOX).succeeded();
     }
 
     /** The engine that all classes of a run share. */
@@ -119,7 +119,7 @@ final class TestContainerd implements AutoCloseable {
                 runtime.stopContainer(id, Duration.ZERO);
                 runtime.removeContainer(id);
                 return;
-            } catch (RuntimeFailure e) {
+            } catch (ContainerRuntimeException e) {
                 if (tries == TRIES) {
                     throw e;
                 }

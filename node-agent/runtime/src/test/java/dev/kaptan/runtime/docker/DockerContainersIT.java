@@ -1,17 +1,17 @@
 package dev.kaptan.runtime.docker;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.ContainerState.Exited;
 import dev.kaptan.runtime.Eventually;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.PodIdentity;
-import dev.kaptan.runtime.Programs;
 import dev.kaptan.runtime.RuntimeHandler;
 import dev.kaptan.runtime.SandboxSpec;
-import dev.kaptan.runtime.Specs;
+import dev.kaptan.runtime.TestCommands;
+import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.builtin.BuiltInImage;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,17 +28,17 @@ class DockerContainersIT {
     /** The default one under its other name, which engines since 20.10 know. */
     private static final String OTHER_RUNTIME = "io.containerd.runc.v2";
 
-    private TestNode node;
+    private DockerTestNode node;
     private DockerRuntime runtime;
     private Image image;
-    private final PodIdentity pod = Specs.pod("limits");
+    private final PodIdentity pod = TestSpecs.pod("limits");
 
     @BeforeEach
     void open() {
-        node = TestNode.create();
+        node = DockerTestNode.create();
         runtime = node.open();
         runtime.updatePodCidr(node.podCidr(0));
-        image = runtime.image(Specs.BUSYBOX);
+        image = runtime.image(TestSpecs.BUSYBOX);
     }
 
     @AfterEach
@@ -51,7 +51,7 @@ class DockerContainersIT {
 
     @Test
     void loadsTheSandboxImageWithoutARegistry() {
-        new ImageLoader(node.engine).load(BuiltInImage.PAUSE);
+        new BuiltInImageLoader(node.engine).load(BuiltInImage.PAUSE);
         var found = node.engine.commands().inspectImageCmd(BuiltInImage.PAUSE.reference()).exec();
         assertThat(found.getSize()).isBetween(200L, 2_000L);
     }
@@ -90,7 +90,7 @@ class DockerContainersIT {
                 .contains("", "runc", OTHER_RUNTIME);
         var spec = SandboxSpec.plain(pod, 0).withRuntimeHandler(OTHER_RUNTIME);
         String sandbox = runtime.runSandbox(spec);
-        String id = runtime.createContainer(sandbox, Specs.container(pod, image, Programs.FOREVER));
+        String id = runtime.createContainer(sandbox, TestSpecs.container(pod, image, TestCommands.FOREVER));
         for (String each : List.of(sandbox, id)) {
             var found = node.engine.commands().inspectContainerCmd(each).exec();
             assertThat(found.getHostConfig().getRuntime()).isEqualTo(OTHER_RUNTIME);
@@ -99,7 +99,7 @@ class DockerContainersIT {
 
     private String running() {
         String sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0));
-        String id = runtime.createContainer(sandbox, Specs.container(pod, image, Programs.FOREVER));
+        String id = runtime.createContainer(sandbox, TestSpecs.container(pod, image, TestCommands.FOREVER));
         runtime.startContainer(id);
         return id;
     }

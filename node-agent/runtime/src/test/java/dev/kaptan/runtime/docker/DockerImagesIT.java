@@ -1,14 +1,14 @@
 package dev.kaptan.runtime.docker;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.LocalRegistry;
 import dev.kaptan.runtime.RegistryCredentials;
-import dev.kaptan.runtime.RuntimeFailure;
-import dev.kaptan.runtime.RuntimeFailure.Kind;
 import dev.kaptan.runtime.builtin.BuiltInImage;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,13 +19,13 @@ import java.io.IOException;
 /** Images from a registry on the engine's own host, which engines trust without TLS. */
 class DockerImagesIT {
 
-    private TestNode node;
+    private DockerTestNode node;
     private DockerRuntime runtime;
     private LocalRegistry registry;
 
     @BeforeEach
     void open() throws IOException {
-        node = TestNode.create();
+        node = DockerTestNode.create();
         runtime = node.open();
         registry = new LocalRegistry(runtime.info().architecture());
     }
@@ -84,7 +84,7 @@ class DockerImagesIT {
     private void assertPullFails(String reference, RegistryCredentials credentials, String words) {
         assertThatThrownBy(() -> runtime.pullImage(reference, credentials))
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.IMAGE_PULL))
                 .hasMessageContaining(words);
     }

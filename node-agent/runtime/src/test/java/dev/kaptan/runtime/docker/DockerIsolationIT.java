@@ -7,6 +7,6 @@ class DockerIsolationIT extends IsolationContract {
 
     @Override
     protected NodeUnderTest node() {
-        return TestNode.create();
+        return DockerTestNode.create();
     }
 }

@@ -1,15 +1,15 @@
 package dev.kaptan.runtime.docker;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.ContainerState;
+import dev.kaptan.runtime.Eventually;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.TestCommands;
+import dev.kaptan.runtime.TestSpecs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.runtime.ContainerState;
-import dev.kaptan.runtime.Eventually;
-import dev.kaptan.runtime.Programs;
-import dev.kaptan.runtime.RuntimeFailure;
-import dev.kaptan.runtime.RuntimeFailure.Kind;
-import dev.kaptan.runtime.SandboxSpec;
-import dev.kaptan.runtime.Specs;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,8 +28,8 @@ class DockerOutageIT {
     @Test
     void failsAtOnceWhileTheEngineIsAwayAndHealsWhenItIsBack(@TempDir Path directory)
             throws Exception {
-        try (var node = TestNode.create();
-                var proxy = new EngineProxy(directory.resolve("s"), TestNode.DOCKER_HOST);
+        try (var node = DockerTestNode.create();
+                var proxy = new EngineProxy(directory.resolve("s"), DockerTestNode.DOCKER_HOST);
                 var runtime = DockerRuntime.of(node.settings(node.name(), proxy.dockerHost()))) {
             List<String> hints = new CopyOnWriteArrayList<>();
             runtime.updatePodCidr(node.podCidr(0));
@@ -51,9 +51,9 @@ class DockerOutageIT {
     }
 
     private static String start(DockerRuntime runtime) throws IOException {
-        var pod = Specs.pod("outage");
+        var pod = TestSpecs.pod("outage");
         String sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0));
-        var spec = Specs.container(pod, runtime.image(Specs.BUSYBOX), Programs.FOREVER);
+        var spec = TestSpecs.container(pod, runtime.image(TestSpecs.BUSYBOX), TestCommands.FOREVER);
         String id = runtime.createContainer(sandbox, spec);
         runtime.startContainer(id);
         return id;
@@ -63,7 +63,7 @@ class DockerOutageIT {
         long before = System.nanoTime();
         assertThatThrownBy(runtime::containers)
                 .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
+                        ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.ENGINE_UNAVAILABLE));
         assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(10));
     }

@@ -5,11 +5,11 @@ import dev.kaptan.runtime.ContainerRuntimeContract;
 
 class DockerRuntimeIT extends ContainerRuntimeContract {
 
-    private TestNode node;
+    private DockerTestNode node;
 
     @Override
     protected ContainerRuntime open() {
-        node = TestNode.create();
+        node = DockerTestNode.create();
         return node.open();
     }
 

@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.docker;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.docker.network.NetworkSettings;
 import dev.kaptan.runtime.http.EngineAddress;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,7 @@ class DockerSettingsTest {
                         new DockerSettings(
                                 "node-1",
                                 new EngineAddress(SOCKET),
-                                new NetworkSettings.Shared("kaptan", Cidr.parse("10.244.0.0/16")),
+                                new NetworkSettings.SharedNetwork("kaptan", Cidr.parse("10.244.0.0/16")),
                                 new LogRotation("10m", 5),
                                 Duration.ofSeconds(60),
                                 16,

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.docker;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.runtime.NodeUnderTest;
-import dev.kaptan.runtime.Programs;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamsContract;
+import dev.kaptan.runtime.TestCommands;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.Test;
 
@@ -17,12 +17,12 @@ class DockerStreamsIT extends StreamsContract {
 
     @Override
     protected NodeUnderTest node() {
-        return TestNode.create();
+        return DockerTestNode.create();
     }
 
     @Test
     void endsACommandWhoseTerminalIsGone() throws Exception {
-        String id = running(spec(Programs.FOREVER));
+        String id = running(spec(TestCommands.FOREVER));
         var options = new StreamOptions(true, true, false, true);
         try (var session = runtime.openExec(id, List.of("sh", "-c", "sleep 1000; :"), options)) {
             session.hangUp();

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.embedded;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.runtime.SandboxSpec;
-import dev.kaptan.runtime.Specs;
+import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.cri.CriRuntime;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -42,13 +42,13 @@ class EmbeddedEngineIT {
     @AfterEach
     void remove() {
         EmbeddedEngine.remove(engineDirectory());
-        assertThat(new EngineProcess(new EngineFiles(engineDirectory())).find()).isEmpty();
+        assertThat(new ContainerdProcess(new EngineDirectoryLayout(engineDirectory())).find()).isEmpty();
         assertThat(engineDirectory()).doesNotExist();
     }
 
     @Test
     void isAdoptedWhileItsSettingsStayAndRestartedWhenTheyChange() throws Exception {
-        var process = new EngineProcess(new EngineFiles(engineDirectory()));
+        var process = new ContainerdProcess(new EngineDirectoryLayout(engineDirectory()));
         engine("node-1").start(line -> {});
         var first = process.find().orElseThrow();
 
@@ -65,7 +65,7 @@ class EmbeddedEngineIT {
         var steps = new ArrayList<String>();
         var engine = engine("node-1");
         engine.start(line -> {});
-        var process = new EngineProcess(new EngineFiles(engineDirectory())).find().orElseThrow();
+        var process = new ContainerdProcess(new EngineDirectoryLayout(engineDirectory())).find().orElseThrow();
         process.destroyForcibly();
         process.onExit().get();
         assertThat(engine.isRunning()).isFalse();
@@ -95,21 +95,21 @@ class EmbeddedEngineIT {
         var client = EmbeddedEngine.client(engineDirectory(), "node-1", logs, range);
         try (var runtime = CriRuntime.connect(client)) {
             runtime.updatePodCidr(range.first() + "/24");
-            var pod = Specs.pod("hello");
+            var pod = TestSpecs.pod("hello");
             var sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0));
             var image = runtime.pullImage(BuiltInImage.HELLO.reference(), null); // from no registry
-            var spec = Specs.container(pod, image, List.of("/hello"));
+            var spec = TestSpecs.container(pod, image, List.of("/hello"));
             runtime.startContainer(runtime.createContainer(sandbox, spec));
 
             var address = runtime.sandboxes().getFirst().ip();
             assertThat(page(address)).contains("Hello from ");
-            assertThat(groups(new EngineFiles(engineDirectory()).cgroup())).isNotEmpty();
+            assertThat(groups(new EngineDirectoryLayout(engineDirectory()).cgroup())).isNotEmpty();
             engine.stop();
             assertThat(engine.isRunning()).isFalse();
             assertThat(page(address)).contains("Hello from ");
         }
         EmbeddedEngine.remove(engineDirectory());
-        assertThat(groups(new EngineFiles(engineDirectory()).cgroup())).isEmpty();
+        assertThat(groups(new EngineDirectoryLayout(engineDirectory()).cgroup())).isEmpty();
     }
 
     private static List<Path> groups(String name) throws IOException {

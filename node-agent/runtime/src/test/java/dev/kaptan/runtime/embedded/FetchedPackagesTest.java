@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.runtime.host.FileTrees;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kaptan.runtime.adapter.Execution;
-import dev.kaptan.runtime.host.FileTrees;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,23 +25,23 @@ class FetchedPackagesTest {
 
     @TempDir private Path directory;
 
-    private PackageMirror mirror;
+    private FakeAptRepository mirror;
     private List<String> settings;
     private Path programs;
     private NetworkTools tools;
-    private EngineUpdates updates;
+    private EngineUpdater updates;
 
     @BeforeEach
     void start() throws Exception {
-        assumeThat(DebianPackages.available()).as("needs apt").isTrue();
-        mirror = new PackageMirror(directory);
+        assumeThat(AptPackageFetcher.available()).as("needs apt").isTrue();
+        mirror = new FakeAptRepository(directory);
         settings = new ArrayList<>(mirror.settings(directory));
         settings.add("Dir::State::lists=" + directory.resolve("host/lists"));
         Files.createDirectories(directory.resolve("host/lists/partial"));
         var engine = directory.resolve("engine");
         programs = engine.resolve("programs");
         tools = new NetworkTools(NetworkTools.directory(engine), "iptables"::equals, settings);
-        updates = new EngineUpdates(engine, tools, settings);
+        updates = new EngineUpdater(engine, tools, settings);
     }
 
     @AfterEach
@@ -52,18 +52,18 @@ class FetchedPackagesTest {
     }
 
     private void fetchEngine() throws Exception {
-        new DebianPackages(directory.resolve("work"), step -> {}, settings)
+        new AptPackageFetcher(directory.resolve("work"), step -> {}, settings)
                 .unpackEngine(true, Files.createDirectories(programs), programs);
     }
 
     /** As {@code apt-get update} on the host. */
     private void refreshHostLists() throws Exception {
-        var apt = new DebianPackages(directory.resolve("host"), step -> {}, settings);
+        var apt = new AptPackageFetcher(directory.resolve("host"), step -> {}, settings);
         assertThat(apt.refreshLists().succeeded()).isTrue();
     }
 
     private static String output(Path program) {
-        return Execution.of(program.toString()).reason();
+        return ProcessResult.of(program.toString()).reason();
     }
 
     @Test

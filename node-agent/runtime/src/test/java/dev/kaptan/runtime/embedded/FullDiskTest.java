@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.runtime.host.HostMounts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kaptan.runtime.RuntimeFailure;
-import dev.kaptan.runtime.adapter.Execution;
-import dev.kaptan.runtime.host.Mounts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,11 +36,11 @@ class FullDiskTest {
 
     @AfterEach
     void unmount() throws IOException {
-        Mounts.detachBelow(disk);
+        HostMounts.detachBelow(disk);
     }
 
     private void mount(String options) throws IOException {
-        var refusal = Mounts.mount("-t", "tmpfs", "-o", options, "kaptan-test", disk.toString());
+        var refusal = HostMounts.mount("-t", "tmpfs", "-o", options, "kaptan-test", disk.toString());
         assumeThat(refusal).as("file systems can be mounted here").isNull();
     }
 
@@ -73,36 +73,36 @@ class FullDiskTest {
     void aFetchThatFillsTheDiskGivesTheSpaceBack() throws Exception {
         mount("size=64k");
         var file = Files.write(directory.resolve("engine.tar"), new byte[200_000]);
-        var archives = List.of(new Archive(file.toUri(), "0".repeat(64)));
+        var archives = List.of(new ReleaseArchive(file.toUri(), "0".repeat(64)));
         assertThatThrownBy(() ->
-                        new ReleaseArchives(archives, disk, steps::add)
+                        new ReleaseArchiveFetcher(archives, disk, steps::add)
                                 .unpackInto(directory, directory))
-                .isInstanceOf(RuntimeFailure.class)
+                .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageStartingWith("the disk of " + disk + " is full");
         assertThat(disk).isEmptyDirectory();
     }
 
-    private void assertFull(Archive archive, Path place) {
+    private void assertFull(ReleaseArchive archive, Path place) {
         assertThatThrownBy(() -> install(archive))
-                .isInstanceOf(RuntimeFailure.class)
+                .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessage(
                         "the disk of %s is full, and a container engine needs 200 MB: free some"
                                 + " space, or choose another --data-dir",
                         place);
     }
 
-    private Programs install(Archive archive) {
+    private EngineBinaries install(ReleaseArchive archive) {
         var settings = EngineSettings.of(disk, List.of("node-1")).withArchives(List.of(archive));
-        return new Installation(settings, steps::add).programs();
+        return new EngineInstaller(settings, steps::add).programs();
     }
 
     /** One with programs of the right names. */
-    private Archive archive() throws Exception {
-        ScriptedPrograms.in(directory.resolve("bin"));
+    private ReleaseArchive archive() throws Exception {
+        FakeEngineBinaries.in(directory.resolve("bin"));
         var tar = directory.resolve("engine.tar.gz");
-        var packed = Execution.of("tar", "-czf", tar.toString(), "-C", directory.toString(), "bin");
+        var packed = ProcessResult.of("tar", "-czf", tar.toString(), "-C", directory.toString(), "bin");
         assertThat(packed.succeeded()).as(packed.reason()).isTrue();
         var digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(tar));
-        return new Archive(tar.toUri(), HexFormat.of().formatHex(digest));
+        return new ReleaseArchive(tar.toUri(), HexFormat.of().formatHex(digest));
     }
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.runtime.adapter.ProcessResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.runtime.adapter.Execution;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -22,8 +22,8 @@ public final class TestEngine {
 
     /** Puts an image into a running engine, from what {@code docker save} wrote. */
     public static void load(EngineSettings settings, byte[] archive) throws InterruptedException {
-        var programs = new Installation(settings, line -> {}).programs();
-        var socket = new EngineFiles(settings.directory()).socket().toString();
+        var programs = new EngineInstaller(settings, line -> {}).programs();
+        var socket = new EngineDirectoryLayout(settings.directory()).socket().toString();
         var command =
                 List.of(
                         programs.ctr().toString(),
@@ -34,7 +34,7 @@ public final class TestEngine {
                         "images",
                         "import",
                         "-");
-        var loaded = Execution.of(Map.of(), archive, line -> {}, command);
+        var loaded = ProcessResult.of(Map.of(), archive, line -> {}, command);
         assertThat(loaded.succeeded()).as(loaded.reason()).isTrue();
     }
 

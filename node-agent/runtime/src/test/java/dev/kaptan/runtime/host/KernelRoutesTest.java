@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.host;
 
+import dev.kaptan.runtime.address.Cidr;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.runtime.address.Cidr;
 
 import org.junit.jupiter.api.Test;
 

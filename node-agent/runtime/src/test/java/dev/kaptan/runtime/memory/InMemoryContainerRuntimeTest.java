@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.memory;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeContract;
-import dev.kaptan.runtime.RuntimeFailure.Kind;
-import dev.kaptan.runtime.Specs;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.TestSpecs;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.Test;
 
@@ -15,8 +15,8 @@ class InMemoryContainerRuntimeTest extends ContainerRuntimeContract {
 
     @Override
     protected ContainerRuntime open() {
-        return new InMemoryContainerRuntime(Clock.systemUTC(), new ProgramScript())
-                .withImage(Specs.BUSYBOX)
+        return new InMemoryContainerRuntime(Clock.systemUTC(), new TestCommandScript())
+                .withImage(TestSpecs.BUSYBOX)
                 .refusingImage("private/image:1", "unauthorized");
     }
 

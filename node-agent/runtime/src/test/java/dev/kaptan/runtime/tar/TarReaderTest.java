@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.tar;
 
+import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.runtime.tar.TarEntry.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.runtime.adapter.Execution;
-import dev.kaptan.runtime.tar.TarEntry.Kind;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +36,7 @@ class TarReaderTest {
         Files.writeString(files.resolve(LONG), "deep");
         var file = directory.resolve("archive");
         var made =
-                Execution.of(
+                ProcessResult.of(
                         "tar",
                         "--format=" + format,
                         "--sort=name",

@@ -119,7 +119,7 @@ public final class AuthCodec {
     }
 
     private static Permission permission(BytesReader in) {
-        return new Permission(Permission.Access.values()[in.tag()], in.bytes(), in.bytes());
+        return new Permission(Permission.AccessType.values()[in.tag()], in.bytes(), in.bytes());
     }
 
     private static void texts(BytesWriter out, int tag, String... texts) {

@@ -5,14 +5,14 @@ public final class AuthException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final AuthRefusal refusal;
+    private final AuthError refusal;
 
-    public AuthException(AuthRefusal refusal) {
+    public AuthException(AuthError refusal) {
         super(refusal.name(), null, false, false);
         this.refusal = refusal;
     }
 
-    public AuthRefusal refusal() {
+    public AuthError refusal() {
         return refusal;
     }
 }

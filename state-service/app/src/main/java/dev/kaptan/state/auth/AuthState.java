@@ -29,17 +29,17 @@ public record AuthState(
 
     /** Throws {@link AuthException}, as etcd's auth store does, for what may not be. */
     public AuthState with(AuthChange change) {
-        return AuthChanges.apply(this, change);
+        return AuthChangeApplier.apply(this, change);
     }
 
     /** The user; refused if there is none of that name. */
     public User user(String name) {
-        return require(users.get(name), AuthRefusal.USER_NOT_FOUND);
+        return require(users.get(name), AuthError.USER_NOT_FOUND);
     }
 
     /** The role; refused if there is none of that name. */
     public Role role(String name) {
-        return require(roles.get(name), AuthRefusal.ROLE_NOT_FOUND);
+        return require(roles.get(name), AuthError.ROLE_NOT_FOUND);
     }
 
     AuthState withUser(User user) {
@@ -59,7 +59,7 @@ public record AuthState(
                 enabled, revision + 1, new TreeMap<>(newUsers), new TreeMap<>(newRoles));
     }
 
-    private static <T> T require(@Nullable T value, AuthRefusal otherwise) {
+    private static <T> T require(@Nullable T value, AuthError otherwise) {
         if (value == null) {
             throw new AuthException(otherwise);
         }

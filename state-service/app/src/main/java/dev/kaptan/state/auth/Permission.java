@@ -7,15 +7,15 @@ import java.util.Arrays;
  *
  * @param rangeEnd empty for the key alone, one zero byte for everything from the key on
  */
-public record Permission(Access access, byte[] key, byte[] rangeEnd) {
+public record Permission(AccessType access, byte[] key, byte[] rangeEnd) {
 
     /** The access that a permission grants. */
-    public enum Access {
+    public enum AccessType {
         READ,
         WRITE,
         READ_WRITE;
 
-        boolean includes(Access wanted) {
+        boolean includes(AccessType wanted) {
             return this == wanted || this == READ_WRITE;
         }
     }

@@ -1,8 +1,8 @@
 package dev.kaptan.state.backup;
 
 import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.mvcc.Snapshot;
 import dev.kaptan.state.mvcc.SnapshotReader;
+import dev.kaptan.state.mvcc.StoreSnapshot;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -74,7 +74,7 @@ public record BackupFile(Path path) {
     /**
      * Writes a store in the form of a backup; the caller buffers, flushes and closes the stream.
      */
-    public static void write(Snapshot snapshot, OutputStream target) throws IOException {
+    public static void write(StoreSnapshot snapshot, OutputStream target) throws IOException {
         var digest = sha256();
         var counted = new CountingStream(new DigestOutputStream(target, digest));
         snapshot.writeTo(counted);
@@ -83,7 +83,7 @@ public record BackupFile(Path path) {
     }
 
     /** How many bytes {@link #write} writes; it costs as much time as writing. */
-    public static long size(Snapshot snapshot) throws IOException {
+    public static long size(StoreSnapshot snapshot) throws IOException {
         var counted = new CountingStream(OutputStream.nullOutputStream());
         write(snapshot, counted);
         return counted.count();

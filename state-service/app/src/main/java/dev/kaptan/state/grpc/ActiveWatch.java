@@ -2,7 +2,7 @@ package dev.kaptan.state.grpc;
 
 import dev.kaptan.etcd.api.Event;
 import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.watch.Watch;
+import dev.kaptan.state.watch.RangeWatch;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +16,12 @@ final class ActiveWatch {
     private static final int RESPONSE_BYTES = 512 * 1024;
 
     private final long id;
-    private final Watch watch;
+    private final RangeWatch watch;
     private final WatchSpec spec;
     private long next = NOT_READING;
     private boolean quiet = true;
 
-    ActiveWatch(long id, Watch watch, WatchSpec spec) {
+    ActiveWatch(long id, RangeWatch watch, WatchSpec spec) {
         this.id = id;
         this.watch = watch;
         this.spec = spec;
@@ -31,7 +31,7 @@ final class ActiveWatch {
         return id;
     }
 
-    Watch watch() {
+    RangeWatch watch() {
         return watch;
     }
 
@@ -59,8 +59,7 @@ final class ActiveWatch {
     }
 
     /**
-     * The next response's events, whole revisions, in order; {@link #isReading} tells whether more
-     * may follow. Throws {@link dev.kaptan.state.mvcc.Refused} if the history no longer has them.
+     * The next response's events, whole revisions, in order; {@link #isReading} tells whether more may follow. Throws {@link dev.kaptan.state.mvcc.RequestRejectedException} if the history no longer has them.
      */
     List<Event> read(MvccStore store, long upTo) {
         var events = new ArrayList<Event>();
@@ -70,7 +69,7 @@ final class ActiveWatch {
                     next,
                     event -> {
                         if (spec.admits(event)) {
-                            var encoded = Responses.event(event, spec.previous());
+                            var encoded = KvResponseFactory.event(event, spec.previous());
                             bytes[0] += encoded.getSerializedSize();
                             events.add(encoded);
                         }

@@ -38,7 +38,7 @@ import dev.kaptan.etcd.api.AuthenticateResponse;
 import dev.kaptan.etcd.api.ResponseHeader;
 import dev.kaptan.state.auth.AuthChange;
 import dev.kaptan.state.auth.AuthState;
-import dev.kaptan.state.mvcc.Command;
+import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.store.StateStore;
 
 import io.grpc.stub.StreamObserver;
@@ -52,15 +52,15 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     private final StateStore store;
     private final CallAuthorizer authorizer;
     private final TokenIssuer tokens;
-    private final Headers headers;
-    private final Calls calls;
+    private final ResponseHeaderFactory headers;
+    private final UnaryCallRunner calls;
 
     AuthService(
             StateStore store,
             CallAuthorizer authorizer,
             TokenIssuer tokens,
-            Headers headers,
-            Calls calls) {
+            ResponseHeaderFactory headers,
+            UnaryCallRunner calls) {
         this.store = store;
         this.authorizer = authorizer;
         this.tokens = tokens;
@@ -118,7 +118,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> client) {
         change(
                 client,
-                () -> AuthRequests.addUser(request),
+                () -> AuthRequestConverter.addUser(request),
                 header -> AuthUserAddResponse.newBuilder().setHeader(header).build());
     }
 
@@ -165,7 +165,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             StreamObserver<AuthUserChangePasswordResponse> client) {
         change(
                 client,
-                () -> AuthRequests.changePassword(request),
+                () -> AuthRequestConverter.changePassword(request),
                 header -> AuthUserChangePasswordResponse.newBuilder().setHeader(header).build());
     }
 
@@ -204,7 +204,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                     authorizer.access().seeRole(request.getRole());
                     return AuthRoleGetResponse.newBuilder()
                             .setHeader(headers.now())
-                            .addAllPerm(AuthRequests.permissions(auth.role(request.getRole())))
+                            .addAllPerm(AuthRequestConverter.permissions(auth.role(request.getRole())))
                             .build();
                 });
     }
@@ -238,7 +238,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             StreamObserver<AuthRoleGrantPermissionResponse> client) {
         change(
                 client,
-                () -> AuthRequests.grantPermission(request),
+                () -> AuthRequestConverter.grantPermission(request),
                 header -> AuthRoleGrantPermissionResponse.newBuilder().setHeader(header).build());
     }
 
@@ -248,7 +248,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             StreamObserver<AuthRoleRevokePermissionResponse> client) {
         change(
                 client,
-                () -> AuthRequests.revokePermission(request),
+                () -> AuthRequestConverter.revokePermission(request),
                 header -> AuthRoleRevokePermissionResponse.newBuilder().setHeader(header).build());
     }
 
@@ -262,7 +262,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                     // Checks the permission first, so that other users learn nothing from parse
                     // errors.
                     authorizer.administer();
-                    var command = new Command.ChangeAuth(change.get());
+                    var command = new StoreCommand.ChangeAuth(change.get());
                     var done = store.execute(authorizer.called(command));
                     return response.apply(headers.at(done.revision()));
                 });

@@ -1,13 +1,13 @@
 package dev.kaptan.state.grpc;
 
-import dev.kaptan.state.auth.Access;
+import dev.kaptan.state.auth.AuthError;
 import dev.kaptan.state.auth.AuthException;
-import dev.kaptan.state.auth.AuthRefusal;
+import dev.kaptan.state.auth.AuthTokenStore;
 import dev.kaptan.state.auth.Caller;
-import dev.kaptan.state.auth.Tokens;
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.Operation;
-import dev.kaptan.state.mvcc.View;
+import dev.kaptan.state.auth.PermissionChecker;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.mvcc.ReadView;
+import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.store.StateStore;
 
 import org.jspecify.annotations.Nullable;
@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
 final class CallAuthorizer {
 
     private final StateStore store;
-    private final Tokens tokens;
+    private final AuthTokenStore tokens;
 
-    CallAuthorizer(StateStore store, Tokens tokens) {
+    CallAuthorizer(StateStore store, AuthTokenStore tokens) {
         this.store = store;
         this.tokens = tokens;
     }
 
     /** The caller of the current call. Refuses unknown tokens. */
     Caller caller() {
-        return caller(Credentials.current());
+        return caller(CallerCredentials.current());
     }
 
-    private Caller caller(@Nullable Credentials credentials) {
+    private Caller caller(@Nullable CallerCredentials credentials) {
         if (credentials == null) {
             return Caller.NOBODY;
         }
@@ -42,7 +42,7 @@ final class CallAuthorizer {
         if (token != null) {
             var user = tokens.use(token);
             if (user == null) {
-                throw new AuthException(AuthRefusal.INVALID_TOKEN);
+                throw new AuthException(AuthError.INVALID_TOKEN);
             }
             return new Caller(user, revision);
         }
@@ -51,17 +51,19 @@ final class CallAuthorizer {
     }
 
     /** The command as the running call's: whether it may is decided where it is applied. */
-    Command called(Command command) {
-        return isOn() ? new Command.CalledBy(caller(), command) : command;
+    StoreCommand called(StoreCommand command) {
+        return isOn() ? new StoreCommand.WithCaller(caller(), command) : command;
     }
 
     /** The view, if the running call may read from it what the operation reads. */
-    View read(View view, Operation operation) {
-        return read(view, operation, Credentials.current());
+    ReadView read(ReadView view, KvOperation operation) {
+        return read(view, operation, CallerCredentials.current());
     }
 
-    /** As {@link #read(View, Operation)}, where the call that had these credentials waits. */
-    View read(View view, Operation operation, @Nullable Credentials credentials) {
+    /**
+     * As {@link #read(ReadView, KvOperation)}, where the call that had these credentials waits.
+     */
+    ReadView read(ReadView view, KvOperation operation, @Nullable CallerCredentials credentials) {
         return view.auth().enabled() ? view.permitting(caller(credentials), operation) : view;
     }
 
@@ -75,13 +77,13 @@ final class CallAuthorizer {
     /** Refuses anonymous calls. */
     void identify() {
         if (isOn() && caller().user().isEmpty()) {
-            throw new AuthException(AuthRefusal.USER_NAME_EMPTY);
+            throw new AuthException(AuthError.USER_NAME_EMPTY);
         }
     }
 
     /** What the running call may do, by what this member knows. */
-    Access access() {
-        return new Access(store.readLocally().auth(), isOn() ? caller() : Caller.NOBODY);
+    PermissionChecker access() {
+        return new PermissionChecker(store.readLocally().auth(), isOn() ? caller() : Caller.NOBODY);
     }
 
     private boolean isOn() {

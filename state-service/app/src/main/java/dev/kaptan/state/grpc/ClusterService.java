@@ -24,8 +24,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     private final StateStore store;
     private final CallAuthorizer authorizer;
-    private final Headers headers;
-    private final Calls calls;
+    private final ResponseHeaderFactory headers;
+    private final UnaryCallRunner calls;
     private final String clientUrl;
 
     /**
@@ -34,8 +34,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     ClusterService(
             StateStore store,
             CallAuthorizer authorizer,
-            Headers headers,
-            Calls calls,
+            ResponseHeaderFactory headers,
+            UnaryCallRunner calls,
             String clientUrl) {
         this.store = store;
         this.authorizer = authorizer;

@@ -1,7 +1,5 @@
 package dev.kaptan.state.grpc;
 
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.CampaignRequest;
 import dev.kaptan.etcd.api.CampaignResponse;
 import dev.kaptan.etcd.api.ElectionGrpc;
@@ -13,6 +11,8 @@ import dev.kaptan.etcd.api.ProclaimResponse;
 import dev.kaptan.etcd.api.ResignRequest;
 import dev.kaptan.etcd.api.ResignResponse;
 import dev.kaptan.state.watch.WatchHub;
+import com.google.protobuf.ByteString;
+
 
 import io.grpc.Context;
 import io.grpc.Status;
@@ -31,11 +31,11 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     private final OwnershipQueue queue;
     private final KvService kv;
     private final WatchHub hub;
-    private final Headers headers;
-    private final Calls calls;
+    private final ResponseHeaderFactory headers;
+    private final UnaryCallRunner calls;
 
     ElectionService(
-            OwnershipQueue queue, KvService kv, WatchHub hub, Headers headers, Calls calls) {
+            OwnershipQueue queue, KvService kv, WatchHub hub, ResponseHeaderFactory headers, UnaryCallRunner calls) {
         this.queue = queue;
         this.kv = kv;
         this.hub = hub;
@@ -151,11 +151,11 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         return response.build();
     }
 
-    private static OwnershipQueue.Place place(boolean given, LeaderKey leader) {
+    private static OwnershipQueue.QueueEntry place(boolean given, LeaderKey leader) {
         if (!given) {
             throw refused("\"leader\" field must be provided");
         }
-        return new OwnershipQueue.Place(
+        return new OwnershipQueue.QueueEntry(
                 leader.getName(), leader.getKey(), leader.getRev(), leader.getLease());
     }
 

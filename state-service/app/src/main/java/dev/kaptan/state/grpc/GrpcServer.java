@@ -1,10 +1,10 @@
 package dev.kaptan.state.grpc;
 
-import dev.kaptan.state.auth.Tokens;
-import dev.kaptan.state.http.SharedPort;
-import dev.kaptan.state.lease.Leases;
+import dev.kaptan.state.auth.AuthTokenStore;
+import dev.kaptan.state.http.SharedPortNegotiator;
+import dev.kaptan.state.lease.LeaseTracker;
 import dev.kaptan.state.store.StateStore;
-import dev.kaptan.state.store.StoreMachine;
+import dev.kaptan.state.store.StoreStateMachine;
 import dev.kaptan.state.watch.WatchHub;
 
 import io.grpc.BindableService;
@@ -46,10 +46,10 @@ public final class GrpcServer implements AutoCloseable {
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-    private final Traffic traffic = new Traffic();
+    private final GrpcTrafficCounter traffic = new GrpcTrafficCounter();
     private final long quotaBytes;
     private final WatchService watches;
-    private final RequiredLeader requiredLeader;
+    private final RequireLeaderInterceptor requiredLeader;
     private final Server server;
     private final @Nullable Server inProcess;
 
@@ -57,8 +57,8 @@ public final class GrpcServer implements AutoCloseable {
     private static final Duration TOKEN_LIFE = Duration.ofMinutes(5);
 
     /** Where tokens are kept; to be told of everything that the log delivers. */
-    public static Tokens tokens(StoreMachine machine) {
-        var tokens = new Tokens(Clock.systemUTC(), TOKEN_LIFE);
+    public static AuthTokenStore tokens(StoreStateMachine machine) {
+        var tokens = new AuthTokenStore(Clock.systemUTC(), TOKEN_LIFE);
         machine.listen(TokenIssuer.listener(tokens));
         return tokens;
     }
@@ -72,20 +72,20 @@ public final class GrpcServer implements AutoCloseable {
             GrpcSettings settings,
             StateStore store,
             WatchHub hub,
-            Leases lessor,
-            Tokens tokens,
+            LeaseTracker lessor,
+            AuthTokenStore tokens,
             RandomGenerator random,
             ScheduledExecutorService timer,
             Supplier<String> metrics)
             throws IOException {
-        var headers = new Headers(store);
-        var calls = new Calls(executor);
+        var headers = new ResponseHeaderFactory(store);
+        var calls = new UnaryCallRunner(executor);
         var authorizer = new CallAuthorizer(store, tokens);
         quotaBytes = settings.quotaBytes();
-        var quota = new Quota(store, quotaBytes);
+        var quota = new StorageQuota(store, quotaBytes);
         var office = new TokenIssuer(store, Clock.systemUTC());
         watches = new WatchService(store, hub, authorizer, headers, executor);
-        requiredLeader = new RequiredLeader(store::leader);
+        requiredLeader = new RequireLeaderInterceptor(store::leader);
         var builder =
                 NettyServerBuilder.forAddress(settings.listen())
                         .addStreamTracerFactory(traffic.bytes())
@@ -105,13 +105,13 @@ public final class GrpcServer implements AutoCloseable {
                         new MaintenanceService(store, authorizer, quota, headers, calls),
                         new ClusterService(store, authorizer, headers, calls, url(settings)),
                         new AuthService(store, authorizer, office, headers, calls));
-        var credentials = Credentials.interceptor(store);
+        var credentials = CallerCredentials.interceptor(store);
         addServices(builder, services, credentials);
         var tls = settings.tls();
         builder.protocolNegotiator(
-                new SharedPort(
+                new SharedPortNegotiator(
                         tls == null ? null : sslContext(tls),
-                        new StatusPages(store, metrics),
+                        new StatusEndpoints(store, metrics),
                         executor));
         server = builder.build().start();
         var name = settings.inProcessName();
@@ -156,12 +156,12 @@ public final class GrpcServer implements AutoCloseable {
         return quotaBytes;
     }
 
-    public Traffic traffic() {
+    public GrpcTrafficCounter traffic() {
         return traffic;
     }
 
     /** How the streams of watches are. */
-    public WatchTraffic watchTraffic() {
+    public WatchStats watchTraffic() {
         return watches.traffic();
     }
 

@@ -1,7 +1,5 @@
 package dev.kaptan.state.grpc;
 
-import com.google.protobuf.MessageLite;
-
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.CompactionResponse;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
@@ -15,12 +13,14 @@ import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.etcd.api.TxnResponse;
 import dev.kaptan.service.concurrent.Futures;
 import dev.kaptan.state.mvcc.Alarms;
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.Operation;
-import dev.kaptan.state.mvcc.Result;
-import dev.kaptan.state.mvcc.View;
-import dev.kaptan.state.store.Outcome;
+import dev.kaptan.state.mvcc.CommandResult;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.mvcc.ReadView;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StateStore;
+import com.google.protobuf.MessageLite;
+
 
 import io.grpc.stub.StreamObserver;
 
@@ -40,16 +40,16 @@ final class KvService extends KVGrpc.KVImplBase {
 
     private final StateStore store;
     private final CallAuthorizer authorizer;
-    private final Quota quota;
-    private final Headers headers;
-    private final Calls calls;
+    private final StorageQuota quota;
+    private final ResponseHeaderFactory headers;
+    private final UnaryCallRunner calls;
 
     KvService(
             StateStore store,
             CallAuthorizer authorizer,
-            Quota quota,
-            Headers headers,
-            Calls calls) {
+            StorageQuota quota,
+            ResponseHeaderFactory headers,
+            UnaryCallRunner calls) {
         this.store = store;
         this.authorizer = authorizer;
         this.quota = quota;
@@ -71,26 +71,26 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     private CompletableFuture<RangeResponse> readPoint(RangeRequest request) {
-        var range = Requests.range(request);
-        var credentials = Credentials.current();
+        var range = KvRequestConverter.range(request);
+        var credentials = CallerCredentials.current();
         var read = request.getSerializable() ? store.readSerializableLater() : store.readLater();
         return read.thenApply(view -> answer(view, range, credentials));
     }
 
     @Override
     public void put(PutRequest request, StreamObserver<PutResponse> client) {
-        answer(client, () -> Requests.put(request), put -> write(request, put));
+        answer(client, () -> KvRequestConverter.put(request), put -> write(request, put));
     }
 
     @Override
     public void deleteRange(
             DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> client) {
-        answer(client, () -> Requests.delete(request), delete -> write(request, delete));
+        answer(client, () -> KvRequestConverter.delete(request), delete -> write(request, delete));
     }
 
     @Override
     public void txn(TxnRequest request, StreamObserver<TxnResponse> client) {
-        answer(client, () -> Requests.txn(request), txn -> execute(request, txn));
+        answer(client, () -> KvRequestConverter.txn(request), txn -> execute(request, txn));
     }
 
     @Override
@@ -99,7 +99,7 @@ final class KvService extends KVGrpc.KVImplBase {
                 client,
                 () -> {
                     authorizer.identify();
-                    var compact = new Command.Compact(request.getRevision());
+                    var compact = new StoreCommand.Compact(request.getRevision());
                     var done = store.execute(authorizer.called(compact));
                     return CompactionResponse.newBuilder()
                             .setHeader(headers.at(done.revision()))
@@ -108,27 +108,27 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     DeleteRangeResponse delete(DeleteRangeRequest request) {
-        return Futures.join(write(request, Requests.delete(request)));
+        return Futures.join(write(request, KvRequestConverter.delete(request)));
     }
 
     RangeResponse range(RangeRequest request) {
-        var range = Requests.range(request);
+        var range = KvRequestConverter.range(request);
         var view = request.getSerializable() ? store.readSerializable() : store.read();
-        return answer(view, range, Credentials.current());
+        return answer(view, range, CallerCredentials.current());
     }
 
     private RangeResponse answer(
-            View view, Operation.Range range, @Nullable Credentials credentials) {
+            ReadView view, KvOperation.Range range, @Nullable CallerCredentials credentials) {
         var entries = authorizer.read(readable(view), range, credentials).range(range);
-        return Responses.range(headers.at(view.revision()), entries);
+        return KvResponseFactory.range(headers.at(view.revision()), entries);
     }
 
     TxnResponse txn(TxnRequest request) {
-        return Futures.join(execute(request, Requests.txn(request)));
+        return Futures.join(execute(request, KvRequestConverter.txn(request)));
     }
 
     /** Blocks where it only reads. */
-    private CompletableFuture<TxnResponse> execute(TxnRequest request, Operation.Txn txn) {
+    private CompletableFuture<TxnResponse> execute(TxnRequest request, KvOperation.Txn txn) {
         return txn.writes()
                 ? write(request, txn)
                 : CompletableFuture.completedFuture(read(request, txn));
@@ -138,7 +138,7 @@ final class KvService extends KVGrpc.KVImplBase {
      * Writes with a short answer start on the connection's thread and are answered by the thread
      * that applies them. All other requests get a thread of their own.
      */
-    private <O extends Operation, T> void answer(
+    private <O extends KvOperation, T> void answer(
             StreamObserver<T> client, Supplier<O> parser, Function<O, CompletableFuture<T>> work) {
         calls.run(
                 client,
@@ -152,33 +152,33 @@ final class KvService extends KVGrpc.KVImplBase {
                 });
     }
 
-    private TxnResponse read(TxnRequest request, Operation.Txn txn) {
+    private TxnResponse read(TxnRequest request, KvOperation.Txn txn) {
         var view = allSerializable(request) ? store.readSerializable() : store.read();
         var evaluated = authorizer.read(readable(view), txn).evaluate(txn);
-        return Responses.txn(headers.at(view.revision()), evaluated);
+        return KvResponseFactory.txn(headers.at(view.revision()), evaluated);
     }
 
-    private CompletableFuture<PutResponse> write(PutRequest request, Operation.Put put) {
+    private CompletableFuture<PutResponse> write(PutRequest request, KvOperation.Put put) {
         return submit(request, put)
                 .thenApply(done ->
-                        Responses.put(headers.at(done.revision()), (Result.Put) done.result()));
+                        KvResponseFactory.put(headers.at(done.revision()), (CommandResult.Put) done.result()));
     }
 
     private CompletableFuture<DeleteRangeResponse> write(
-            DeleteRangeRequest request, Operation.Delete delete) {
+            DeleteRangeRequest request, KvOperation.Delete delete) {
         return submit(request, delete)
                 .thenApply(done ->
-                        Responses.delete(
-                                headers.at(done.revision()), (Result.Delete) done.result()));
+                        KvResponseFactory.delete(
+                                headers.at(done.revision()), (CommandResult.Delete) done.result()));
     }
 
-    private CompletableFuture<TxnResponse> write(TxnRequest request, Operation.Txn txn) {
+    private CompletableFuture<TxnResponse> write(TxnRequest request, KvOperation.Txn txn) {
         return submit(request, txn)
                 .thenApply(done ->
-                        Responses.txn(headers.at(done.revision()), (Result.Txn) done.result()));
+                        KvResponseFactory.txn(headers.at(done.revision()), (CommandResult.Txn) done.result()));
     }
 
-    private <C extends Operation & Command> CompletableFuture<Outcome.Done> submit(
+    private <C extends KvOperation & StoreCommand> CompletableFuture<CommandOutcome.Succeeded> submit(
             MessageLite request, C command) {
         return command.adds()
                 ? quota.admit(request.getSerializedSize())
@@ -186,7 +186,7 @@ final class KvService extends KVGrpc.KVImplBase {
                 : store.submit(limited(request, command));
     }
 
-    private Command limited(MessageLite request, Command command) {
+    private StoreCommand limited(MessageLite request, StoreCommand command) {
         if (request.getSerializedSize() > MAX_REQUEST_BYTES) {
             throw EtcdError.REQUEST_TOO_LARGE.exception();
         }
@@ -194,8 +194,8 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /** Nothing is read while members disagree on the data. */
-    private static View readable(View view) {
-        if (view.alarms().has(Alarms.Kind.CORRUPT)) {
+    private static ReadView readable(ReadView view) {
+        if (view.alarms().has(Alarms.AlarmKind.CORRUPT)) {
             throw EtcdError.CORRUPT.exception();
         }
         return view;

@@ -1,7 +1,5 @@
 package dev.kaptan.state.grpc;
 
-import com.google.protobuf.UnsafeByteOperations;
-
 import dev.kaptan.etcd.api.LeaseGrantRequest;
 import dev.kaptan.etcd.api.LeaseGrantResponse;
 import dev.kaptan.etcd.api.LeaseGrpc;
@@ -15,10 +13,12 @@ import dev.kaptan.etcd.api.LeaseStatus;
 import dev.kaptan.etcd.api.LeaseTimeToLiveRequest;
 import dev.kaptan.etcd.api.LeaseTimeToLiveResponse;
 import dev.kaptan.service.concurrent.Futures;
-import dev.kaptan.state.lease.Leases;
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.Result;
+import dev.kaptan.state.lease.LeaseTracker;
+import dev.kaptan.state.mvcc.CommandResult;
+import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.store.StateStore;
+import com.google.protobuf.UnsafeByteOperations;
+
 
 import io.grpc.stub.StreamObserver;
 
@@ -35,20 +35,20 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     private static final byte[] ALONE = {};
 
     private final StateStore store;
-    private final Leases lessor;
+    private final LeaseTracker lessor;
     private final CallAuthorizer authorizer;
-    private final Quota quota;
-    private final Headers headers;
-    private final Calls calls;
+    private final StorageQuota quota;
+    private final ResponseHeaderFactory headers;
+    private final UnaryCallRunner calls;
     private final RandomGenerator random;
 
     LeaseService(
             StateStore store,
-            Leases lessor,
+            LeaseTracker lessor,
             CallAuthorizer authorizer,
-            Quota quota,
-            Headers headers,
-            Calls calls,
+            StorageQuota quota,
+            ResponseHeaderFactory headers,
+            UnaryCallRunner calls,
             RandomGenerator random) {
         this.store = store;
         this.lessor = lessor;
@@ -72,7 +72,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                 () -> {
                     var done =
                             store.execute(
-                                    authorizer.called(new Command.LeaseRevoke(request.getID())));
+                                    authorizer.called(new StoreCommand.LeaseRevoke(request.getID())));
                     return LeaseRevokeResponse.newBuilder()
                             .setHeader(headers.at(done.revision()))
                             .build();
@@ -82,7 +82,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     @Override
     public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
             StreamObserver<LeaseKeepAliveResponse> client) {
-        return new AnswerStream<>(client, calls.executor(), request -> keepAlive(request.getID()));
+        return new RequestResponseStream<>(client, calls.executor(), request -> keepAlive(request.getID()));
     }
 
     @Override
@@ -107,8 +107,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
             id = random.nextLong(Long.MAX_VALUE);
         }
         long ttl = Math.max(MIN_TTL_SECONDS, request.getTTL());
-        var done = store.execute(authorizer.called(new Command.LeaseGrant(id, ttl)));
-        var granted = (Result.LeaseGranted) done.result();
+        var done = store.execute(authorizer.called(new StoreCommand.LeaseGrant(id, ttl)));
+        var granted = (CommandResult.LeaseGranted) done.result();
         return LeaseGrantResponse.newBuilder()
                 .setHeader(headers.at(done.revision()))
                 .setID(granted.id())

@@ -1,13 +1,13 @@
 package dev.kaptan.state.grpc;
 
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.LockGrpc;
 import dev.kaptan.etcd.api.LockRequest;
 import dev.kaptan.etcd.api.LockResponse;
 import dev.kaptan.etcd.api.UnlockRequest;
 import dev.kaptan.etcd.api.UnlockResponse;
+import com.google.protobuf.ByteString;
+
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -17,9 +17,9 @@ final class LockService extends LockGrpc.LockImplBase {
 
     private final OwnershipQueue queue;
     private final KvService kv;
-    private final Calls calls;
+    private final UnaryCallRunner calls;
 
-    LockService(OwnershipQueue queue, KvService kv, Calls calls) {
+    LockService(OwnershipQueue queue, KvService kv, UnaryCallRunner calls) {
         this.queue = queue;
         this.kv = kv;
         this.calls = calls;

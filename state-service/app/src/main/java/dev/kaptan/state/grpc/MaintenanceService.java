@@ -17,7 +17,7 @@ import dev.kaptan.etcd.api.SnapshotRequest;
 import dev.kaptan.etcd.api.SnapshotResponse;
 import dev.kaptan.etcd.api.StatusRequest;
 import dev.kaptan.etcd.api.StatusResponse;
-import dev.kaptan.state.mvcc.Snapshot;
+import dev.kaptan.state.mvcc.StoreSnapshot;
 import dev.kaptan.state.store.StateStore;
 
 import io.grpc.stub.ServerCallStreamObserver;
@@ -40,21 +40,21 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     private final StateStore store;
     private final CallAuthorizer authorizer;
-    private final AlarmRequests alarming;
-    private final Statuses statuses;
-    private final Headers headers;
-    private final Calls calls;
+    private final AlarmRequestHandler alarming;
+    private final StatusResponseFactory statuses;
+    private final ResponseHeaderFactory headers;
+    private final UnaryCallRunner calls;
 
     MaintenanceService(
             StateStore store,
             CallAuthorizer authorizer,
-            Quota quota,
-            Headers headers,
-            Calls calls) {
+            StorageQuota quota,
+            ResponseHeaderFactory headers,
+            UnaryCallRunner calls) {
         this.store = store;
         this.authorizer = authorizer;
-        this.alarming = new AlarmRequests(store, authorizer, headers);
-        this.statuses = new Statuses(store, quota, headers);
+        this.alarming = new AlarmRequestHandler(store, authorizer, headers);
+        this.statuses = new StatusResponseFactory(store, quota, headers);
         this.headers = headers;
         this.calls = calls;
     }
@@ -87,7 +87,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 client,
                 () -> {
                     authorizer.administer();
-                    var snapshot = Snapshot.of(store.local());
+                    var snapshot = StoreSnapshot.of(store.local());
                     return HashResponse.newBuilder()
                             .setHeader(headers.at(snapshot.revision()))
                             .setHash(checksum(snapshot))
@@ -120,7 +120,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 () -> {
                     authorizer.administer();
                     var call =
-                            new SnapshotCall((ServerCallStreamObserver<SnapshotResponse>) client);
+                            new SnapshotStreamer((ServerCallStreamObserver<SnapshotResponse>) client);
                     calls.executor().execute(() -> call.stream(store.local()));
                 });
     }
@@ -159,7 +159,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 });
     }
 
-    private static int checksum(Snapshot snapshot) {
+    private static int checksum(StoreSnapshot snapshot) {
         try {
             return snapshot.checksum();
         } catch (IOException e) {

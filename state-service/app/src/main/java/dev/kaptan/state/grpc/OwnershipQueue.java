@@ -1,7 +1,5 @@
 package dev.kaptan.state.grpc;
 
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.KeyValue;
@@ -13,6 +11,8 @@ import dev.kaptan.etcd.api.ResponseHeader;
 import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.state.mvcc.KeyRange;
 import dev.kaptan.state.watch.WatchHub;
+import com.google.protobuf.ByteString;
+
 
 import io.grpc.Context;
 import io.grpc.Status;
@@ -47,10 +47,10 @@ final class OwnershipQueue {
      *
      * @param created the revision at which its key was
      */
-    record Place(ByteString name, ByteString key, long created, long lease) {}
+    record QueueEntry(ByteString name, ByteString key, long created, long lease) {}
 
     /** At the end of the line, or where the lease already stands. */
-    Place join(ByteString name, long lease, ByteString value) {
+    QueueEntry join(ByteString name, long lease, ByteString value) {
         long id = lease == 0 ? grant() : lease;
         var key = line(name).concat(ByteString.copyFromUtf8(Long.toHexString(id)));
         var joined =
@@ -61,10 +61,10 @@ final class OwnershipQueue {
                                 .addFailure(read(RangeRequest.newBuilder().setKey(key)))
                                 .build());
         if (joined.getSucceeded()) {
-            return new Place(name, key, joined.getHeader().getRevision(), id);
+            return new QueueEntry(name, key, joined.getHeader().getRevision(), id);
         }
         var before = joined.getResponses(0).getResponseRange().getKvs(0);
-        var place = new Place(name, key, before.getCreateRevision(), id);
+        var place = new QueueEntry(name, key, before.getCreateRevision(), id);
         if (!before.getValue().equals(value)) {
             announce(place, value);
         }
@@ -75,7 +75,7 @@ final class OwnershipQueue {
      * Blocks until the place is first; returns null if the place is gone. A caller that gives up or
      * fails leaves the queue. As in etcd, the caller must keep its lease alive while it waits.
      */
-    @Nullable ResponseHeader await(Place place) {
+    @Nullable ResponseHeader await(QueueEntry place) {
         var news = new Semaphore(0);
         Context.CancellationListener gaveUp = context -> news.release();
         var call = Context.current();
@@ -91,12 +91,12 @@ final class OwnershipQueue {
     }
 
     /** Null if the place is no more. */
-    @Nullable ResponseHeader announce(Place place, ByteString value) {
+    @Nullable ResponseHeader announce(QueueEntry place, ByteString value) {
         return whileHeld(place, put(place.key(), value, place.lease()));
     }
 
     /** Null if the place is no more. */
-    @Nullable ResponseHeader leave(Place place) {
+    @Nullable ResponseHeader leave(QueueEntry place) {
         var delete = DeleteRangeRequest.newBuilder().setKey(place.key());
         return whileHeld(place, RequestOp.newBuilder().setRequestDeleteRange(delete).build());
     }
@@ -115,7 +115,7 @@ final class OwnershipQueue {
         return KeyRange.of(line.getKey().toByteArray(), line.getRangeEnd().toByteArray());
     }
 
-    private @Nullable ResponseHeader await(Place place, Semaphore news) {
+    private @Nullable ResponseHeader await(QueueEntry place, Semaphore news) {
         while (true) {
             var read =
                     kv.txn(
@@ -150,7 +150,7 @@ final class OwnershipQueue {
         }
     }
 
-    private void leave(Place place, RuntimeException reason) {
+    private void leave(QueueEntry place, RuntimeException reason) {
         try {
             leave(place);
         } catch (RuntimeException e) {
@@ -158,7 +158,7 @@ final class OwnershipQueue {
         }
     }
 
-    private @Nullable ResponseHeader whileHeld(Place place, RequestOp step) {
+    private @Nullable ResponseHeader whileHeld(QueueEntry place, RequestOp step) {
         var done =
                 kv.txn(
                         TxnRequest.newBuilder()
@@ -180,7 +180,7 @@ final class OwnershipQueue {
         return RangeRequest.newBuilder().setKey(line(name)).setRangeEnd(name.concat(NEXT_OF_SLASH));
     }
 
-    private static RangeRequest.Builder lastBefore(Place place) {
+    private static RangeRequest.Builder lastBefore(QueueEntry place) {
         return inLine(place.name())
                 .setMaxCreateRevision(place.created() - 1)
                 .setSortOrder(RangeRequest.SortOrder.DESCEND)

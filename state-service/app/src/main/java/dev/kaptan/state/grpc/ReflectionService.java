@@ -1,7 +1,5 @@
 package dev.kaptan.state.grpc;
 
-import com.google.protobuf.Descriptors.FileDescriptor;
-
 import dev.kaptan.etcd.api.ErrorResponse;
 import dev.kaptan.etcd.api.FileDescriptorResponse;
 import dev.kaptan.etcd.api.ListServiceResponse;
@@ -9,6 +7,8 @@ import dev.kaptan.etcd.api.ServerReflectionGrpc;
 import dev.kaptan.etcd.api.ServerReflectionRequest;
 import dev.kaptan.etcd.api.ServerReflectionResponse;
 import dev.kaptan.etcd.api.ServiceResponse;
+import com.google.protobuf.Descriptors.FileDescriptor;
+
 
 import io.grpc.BindableService;
 import io.grpc.Status;
@@ -39,7 +39,7 @@ final class ReflectionService extends ServerReflectionGrpc.ServerReflectionImplB
     @Override
     public StreamObserver<ServerReflectionRequest> serverReflectionInfo(
             StreamObserver<ServerReflectionResponse> client) {
-        return new AnswerStream<>(client, executor, this::answer);
+        return new RequestResponseStream<>(client, executor, this::answer);
     }
 
     private ServerReflectionResponse answer(ServerReflectionRequest request) {

@@ -1,15 +1,15 @@
 package dev.kaptan.state.grpc;
 
+import dev.kaptan.state.auth.AuthError;
 import dev.kaptan.state.auth.AuthException;
-import dev.kaptan.state.auth.AuthRefusal;
-import dev.kaptan.state.auth.Passwords;
-import dev.kaptan.state.auth.Tokens;
-import dev.kaptan.state.mvcc.Command;
+import dev.kaptan.state.auth.AuthTokenStore;
+import dev.kaptan.state.auth.PasswordHasher;
 import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.mvcc.Refused;
-import dev.kaptan.state.store.Outcome;
+import dev.kaptan.state.mvcc.RequestRejectedException;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StateStore;
-import dev.kaptan.state.store.StoreMachine;
+import dev.kaptan.state.store.StoreStateMachine;
 
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -30,19 +30,19 @@ final class TokenIssuer {
     }
 
     /** Keeps tokens as the log tells. */
-    static StoreMachine.Listener listener(Tokens tokens) {
-        return new StoreMachine.Listener() {
+    static StoreStateMachine.ApplyListener listener(AuthTokenStore tokens) {
+        return new StoreStateMachine.ApplyListener() {
             @Override
             public void applied(MvccStore store, long revision) {}
 
             @Override
-            public void executed(Command command, Outcome outcome) {
-                if (outcome instanceof Outcome.Failed) {
+            public void executed(StoreCommand command, CommandOutcome outcome) {
+                if (outcome instanceof CommandOutcome.Failed) {
                     return;
                 }
-                if (command instanceof Command.IssueToken issue) {
+                if (command instanceof StoreCommand.IssueToken issue) {
                     tokens.issued(issue.token(), issue.user(), issue.issuedMillis());
-                } else if (command instanceof Command.ChangeAuth(var change)) {
+                } else if (command instanceof StoreCommand.ChangeAuth(var change)) {
                     tokens.changed(change);
                 }
             }
@@ -57,16 +57,16 @@ final class TokenIssuer {
         while (true) {
             var auth = store.read().auth();
             if (!auth.enabled()) {
-                throw new AuthException(AuthRefusal.NOT_ENABLED);
+                throw new AuthException(AuthError.NOT_ENABLED);
             }
-            Passwords.verify(auth, user, password);
+            PasswordHasher.verify(auth, user, password);
             var token = newToken(auth.revision());
             try {
-                store.execute(new Command.IssueToken(user, token, auth.revision(), clock.millis()));
+                store.execute(new StoreCommand.IssueToken(user, token, auth.revision(), clock.millis()));
                 return token;
-            } catch (Refused refused) {
+            } catch (RequestRejectedException refused) {
                 // Whatever has changed meanwhile may be the password.
-                if (refused.authRefusal() != AuthRefusal.OLD_REVISION) {
+                if (refused.authRefusal() != AuthError.OLD_REVISION) {
                     throw refused;
                 }
             }

@@ -21,16 +21,16 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     private final StateStore store;
     private final WatchHub hub;
     private final CallAuthorizer authorizer;
-    private final Headers headers;
+    private final ResponseHeaderFactory headers;
     private final Executor executor;
     private final LongAdder events = new LongAdder();
-    private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
+    private final Set<ServerWatchStream> streams = ConcurrentHashMap.newKeySet();
 
     WatchService(
             StateStore store,
             WatchHub hub,
             CallAuthorizer authorizer,
-            Headers headers,
+            ResponseHeaderFactory headers,
             Executor executor) {
         this.store = store;
         this.hub = hub;
@@ -41,21 +41,21 @@ final class WatchService extends WatchGrpc.WatchImplBase {
 
     @Override
     public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> client) {
-        var gate = new WatchGate(authorizer, Context.current());
+        var gate = new WatchCreateValidator(authorizer, Context.current());
         var call = (ServerCallStreamObserver<WatchResponse>) client;
         var stream =
-                new WatchStream(store, hub, gate, headers, executor, call, events, streams::remove);
+                new ServerWatchStream(store, hub, gate, headers, executor, call, events, streams::remove);
         streams.add(stream);
         return stream;
     }
 
-    WatchTraffic traffic() {
-        int slow = streams.stream().mapToInt(WatchStream::waitingWatches).sum();
-        return new WatchTraffic(streams.size(), slow, events.sum());
+    WatchStats traffic() {
+        int slow = streams.stream().mapToInt(ServerWatchStream::waitingWatches).sum();
+        return new WatchStats(streams.size(), slow, events.sum());
     }
 
     /** To be called at etcd's interval of ten minutes. */
     void reportProgress() {
-        streams.forEach(WatchStream::progressIsDue);
+        streams.forEach(ServerWatchStream::progressIsDue);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.state.grpc;
 
 import dev.kaptan.etcd.api.WatchCreateRequest;
-import dev.kaptan.state.mvcc.Event;
+import dev.kaptan.state.mvcc.KeyEvent;
 import dev.kaptan.state.mvcc.KeyRange;
 
 import java.util.List;
@@ -36,7 +36,7 @@ record WatchSpec(
                 request.getFragment());
     }
 
-    boolean admits(Event event) {
-        return (event instanceof Event.Put ? puts : deletes) && range.contains(event.entry().key());
+    boolean admits(KeyEvent event) {
+        return (event instanceof KeyEvent.Put ? puts : deletes) && range.contains(event.entry().key());
     }
 }

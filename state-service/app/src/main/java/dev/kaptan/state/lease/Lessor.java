@@ -1,10 +1,10 @@
 package dev.kaptan.state.lease;
 
-import dev.kaptan.state.mvcc.Command;
+import dev.kaptan.state.mvcc.CommandResult;
 import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.mvcc.Result;
-import dev.kaptan.state.store.Outcome;
-import dev.kaptan.state.store.StoreMachine;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.store.CommandOutcome;
+import dev.kaptan.state.store.StoreStateMachine;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,25 +22,25 @@ import java.util.function.Supplier;
  * The deadlines of leases. They are not replicated: after a restart, or when a member begins to
  * lead, every lease gets its full time anew, so that no lease ever dies too early.
  */
-public final class Lessor implements StoreMachine.Listener, Leases {
+public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTracker {
 
-    private record Deadline(long nanos, long id) {}
+    private record LeaseDeadline(long nanos, long id) {}
 
     /**
      * @param ending true once the lease was reported as expired. Its revocation may already be in
      *     the log, so it can no longer be kept alive
      */
-    private record Lease(long ttlSeconds, long deadline, boolean ending) {}
+    private record TrackedLease(long ttlSeconds, long deadline, boolean ending) {}
 
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<Long, Lease> leases = new HashMap<>();
+    private final Map<Long, TrackedLease> leases = new HashMap<>();
 
     /**
      * Used by the leader. Holds one entry for each lease. An entry may be too early, because a
      * renewed lease moves only when its entry comes up.
      */
-    private final PriorityQueue<Deadline> deadlines =
+    private final PriorityQueue<LeaseDeadline> deadlines =
             new PriorityQueue<>((one, other) -> Long.compare(one.nanos - other.nanos, 0));
 
     private @Nullable MvccStore seen;
@@ -64,13 +64,13 @@ public final class Lessor implements StoreMachine.Listener, Leases {
     }
 
     @Override
-    public void executed(Command command, Outcome outcome) {
-        if (!(outcome instanceof Outcome.Done done)) {
+    public void executed(StoreCommand command, CommandOutcome outcome) {
+        if (!(outcome instanceof CommandOutcome.Succeeded done)) {
             return;
         }
-        if (done.result() instanceof Result.LeaseGranted granted) {
+        if (done.result() instanceof CommandResult.LeaseGranted granted) {
             locked(() -> start(granted.id(), granted.ttlSeconds()));
-        } else if (command instanceof Command.LeaseRevoke revoke) {
+        } else if (command instanceof StoreCommand.LeaseRevoke revoke) {
             locked(() -> leases.remove(revoke.id()));
         }
     }
@@ -82,7 +82,7 @@ public final class Lessor implements StoreMachine.Listener, Leases {
             deadlines.clear();
             if (leads) {
                 leases.replaceAll((id, lease) -> lasting(lease.ttlSeconds));
-                leases.forEach((id, lease) -> deadlines.add(new Deadline(lease.deadline, id)));
+                leases.forEach((id, lease) -> deadlines.add(new LeaseDeadline(lease.deadline, id)));
             }
             return null;
         });
@@ -141,11 +141,11 @@ public final class Lessor implements StoreMachine.Listener, Leases {
             return;
         }
         if (lease.deadline - now > 0) {
-            deadlines.add(new Deadline(lease.deadline, id));
+            deadlines.add(new LeaseDeadline(lease.deadline, id));
         } else {
             expired.add(id);
-            leases.put(id, new Lease(lease.ttlSeconds, lease.deadline, true));
-            deadlines.add(new Deadline(now + TimeUnit.SECONDS.toNanos(1), id));
+            leases.put(id, new TrackedLease(lease.ttlSeconds, lease.deadline, true));
+            deadlines.add(new LeaseDeadline(now + TimeUnit.SECONDS.toNanos(1), id));
         }
     }
 
@@ -160,17 +160,17 @@ public final class Lessor implements StoreMachine.Listener, Leases {
         return null;
     }
 
-    private @Nullable Lease start(long id, long ttlSeconds) {
+    private @Nullable TrackedLease start(long id, long ttlSeconds) {
         var lease = lasting(ttlSeconds);
         if (leading) {
-            deadlines.add(new Deadline(lease.deadline, id));
+            deadlines.add(new LeaseDeadline(lease.deadline, id));
         }
         return leases.put(id, lease);
     }
 
-    private Lease lasting(long ttlSeconds) {
+    private TrackedLease lasting(long ttlSeconds) {
         long deadline = nanoClock.getAsLong() + TimeUnit.SECONDS.toNanos(ttlSeconds);
-        return new Lease(ttlSeconds, deadline, false);
+        return new TrackedLease(ttlSeconds, deadline, false);
     }
 
     private <T extends @Nullable Object> T locked(Supplier<T> action) {

@@ -1,9 +1,7 @@
 package dev.kaptan.state.log;
 
 /**
- * Changes the members. Every member accepts changes and forwards them to the leader, which makes
- * one at a time. This member's status shows a completed change. All methods throw {@link
- * MembershipException} for forbidden changes and {@link LogException} where there is no leader.
+ * Changes the members. Every member accepts changes and forwards them to the leader, which makes one at a time. This member's status shows a completed change. All methods throw {@link MembershipException} for forbidden changes and {@link ReplicatedLogException} where there is no leader.
  */
 public interface Membership {
 

@@ -17,7 +17,7 @@ public interface PeerTraffic {
                 }
 
                 @Override
-                public void onProbe(Listener listener) {}
+                public void onProbe(ProbeListener listener) {}
             };
 
     /** Bytes of the messages that the others have sent since this member has started. */
@@ -27,10 +27,10 @@ public interface PeerTraffic {
     long sentBytes();
 
     /** Every few seconds each of the others is asked something that it answers at once. */
-    void onProbe(Listener listener);
+    void onProbe(ProbeListener listener);
 
     /** Hears what became of a probe; must be quick. */
-    interface Listener {
+    interface ProbeListener {
         void answered(long member, long nanos);
 
         void unanswered(long member);

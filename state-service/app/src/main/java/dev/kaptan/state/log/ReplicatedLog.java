@@ -13,40 +13,33 @@ import java.util.concurrent.CompletableFuture;
 public interface ReplicatedLog<R> extends AutoCloseable {
 
     /**
-     * Blocks until the entry is committed and applied by this member's machine, and returns what
-     * that answered. Throws {@link LogException}; the entry may then be applied or not.
+     * Blocks until the entry is committed and applied by this member's machine, and returns what that answered. Throws {@link ReplicatedLogException}; the entry may then be applied or not.
      */
     R append(byte[] entry);
 
     /**
-     * As {@link #append}, but returns at once. The future may complete on the thread that applies
-     * entries, so its continuations must be fast and must not block. Errors that are known at once
-     * may be thrown directly.
-     *
-     * @return fails with {@link LogException}
+     * As {@link #append}, but returns at once. The future may complete on the thread that applies entries, so its continuations must be fast and must not block. Errors that are known at once may be thrown directly.
+     * @return fails with {@link ReplicatedLogException}
      */
     CompletableFuture<R> submit(byte[] entry);
 
     /**
-     * As {@link #append}, but only where this member leads: for what a leader decides from what it
-     * alone knows. Throws {@link LogException} with NO_LEADER elsewhere.
+     * As {@link #append}, but only where this member leads: for what a leader decides from what it alone knows. Throws {@link ReplicatedLogException} with NO_LEADER elsewhere.
      */
     default R appendLeading(byte[] entry) {
         if (!status().isLeader()) {
-            throw LogException.noLeader(null);
+            throw ReplicatedLogException.noLeader(null);
         }
         return append(entry);
     }
 
     /**
-     * Asks the leader's machine for something that is not replicated. The answering member still
-     * led afterwards. Throws {@link LogException} where there is no leader.
+     * Asks the leader's machine for something that is not replicated. The answering member still led afterwards. Throws {@link ReplicatedLogException} where there is no leader.
      */
     byte[] askLeader(byte[] question);
 
     /**
-     * Blocks until this member's machine has applied every entry that any member acknowledged
-     * before the call. Throws {@link LogException} where no quorum confirms that.
+     * Blocks until this member's machine has applied every entry that any member acknowledged before the call. Throws {@link ReplicatedLogException} where no quorum confirms that.
      */
     void barrier();
 
@@ -54,8 +47,7 @@ public interface ReplicatedLog<R> extends AutoCloseable {
     CompletableFuture<Void> submitBarrier();
 
     /**
-     * Writes a snapshot now and drops the entries that it covers. Throws {@link LogException} where
-     * none could be written.
+     * Writes a snapshot now and drops the entries that it covers. Throws {@link ReplicatedLogException} where none could be written.
      */
     void snapshot();
 

@@ -15,7 +15,7 @@ public record Alarms(Set<Alarm> active) {
     }
 
     /** What can be wrong. */
-    public enum Kind {
+    public enum AlarmKind {
         /** A member holds more than its quota: nothing may be added. */
         NO_SPACE,
         /** Members disagree on the data: nothing may be read or written. */
@@ -23,9 +23,9 @@ public record Alarms(Set<Alarm> active) {
     }
 
     /** Raised for a member. */
-    public record Alarm(long member, Kind kind) {}
+    public record Alarm(long member, AlarmKind kind) {}
 
-    public boolean has(Kind kind) {
+    public boolean has(AlarmKind kind) {
         return active.stream().anyMatch(each -> each.kind() == kind);
     }
 
@@ -49,41 +49,43 @@ public record Alarms(Set<Alarm> active) {
         return changed.remove(alarm) ? new Alarms(changed) : this;
     }
 
-    /** Throws {@link Refused} for what may not be done while an alarm is active, as in etcd. */
-    void admit(Command command) {
-        if (has(Kind.CORRUPT) && touchesData(command)) {
-            throw new Refused(Refused.Reason.CORRUPT);
+    /**
+     * Throws {@link RequestRejectedException} for what may not be done while an alarm is active, as in etcd.
+     */
+    void admit(StoreCommand command) {
+        if (has(AlarmKind.CORRUPT) && touchesData(command)) {
+            throw new RequestRejectedException(RequestRejectedException.Reason.CORRUPT);
         }
-        if (has(Kind.NO_SPACE) && adds(command)) {
-            throw new Refused(Refused.Reason.NO_SPACE);
+        if (has(AlarmKind.NO_SPACE) && adds(command)) {
+            throw new RequestRejectedException(RequestRejectedException.Reason.NO_SPACE);
         }
     }
 
-    private static boolean touchesData(Command command) {
+    private static boolean touchesData(StoreCommand command) {
         return switch (command) {
-            case Operation.Put put -> true;
-            case Operation.Delete delete -> true;
-            case Operation.Txn txn -> true;
-            case Command.Compact compact -> true;
-            case Command.LeaseGrant grant -> true;
-            case Command.LeaseRevoke revoke -> true;
-            case Command.SetAlarm alarm -> false;
-            case Command.ChangeAuth change -> false;
-            case Command.IssueToken token -> false;
-            case Command.CalledBy called -> touchesData(called.command());
+            case KvOperation.Put put -> true;
+            case KvOperation.Delete delete -> true;
+            case KvOperation.Txn txn -> true;
+            case StoreCommand.Compact compact -> true;
+            case StoreCommand.LeaseGrant grant -> true;
+            case StoreCommand.LeaseRevoke revoke -> true;
+            case StoreCommand.SetAlarm alarm -> false;
+            case StoreCommand.ChangeAuth change -> false;
+            case StoreCommand.IssueToken token -> false;
+            case StoreCommand.WithCaller called -> touchesData(called.command());
         };
     }
 
-    private static boolean adds(Command command) {
+    private static boolean adds(StoreCommand command) {
         return switch (command) {
-            case Operation operation -> operation.adds();
-            case Command.LeaseGrant grant -> true;
-            case Command.CalledBy called -> adds(called.command());
-            case Command.Compact compact -> false;
-            case Command.LeaseRevoke revoke -> false;
-            case Command.SetAlarm alarm -> false;
-            case Command.ChangeAuth change -> false;
-            case Command.IssueToken token -> false;
+            case KvOperation operation -> operation.adds();
+            case StoreCommand.LeaseGrant grant -> true;
+            case StoreCommand.WithCaller called -> adds(called.command());
+            case StoreCommand.Compact compact -> false;
+            case StoreCommand.LeaseRevoke revoke -> false;
+            case StoreCommand.SetAlarm alarm -> false;
+            case StoreCommand.ChangeAuth change -> false;
+            case StoreCommand.IssueToken token -> false;
         };
     }
 }

@@ -10,9 +10,9 @@ import java.util.List;
 /** Reads what {@link CommandWriter} wrote. */
 public final class CommandReader {
 
-    private static final Comparison.Relation[] RELATIONS = Comparison.Relation.values();
-    private static final Sort.Target[] TARGETS = Sort.Target.values();
-    private static final Alarms.Kind[] ALARMS = Alarms.Kind.values();
+    private static final TxnComparison.Relation[] RELATIONS = TxnComparison.Relation.values();
+    private static final RangeSort.SortTarget[] TARGETS = RangeSort.SortTarget.values();
+    private static final Alarms.AlarmKind[] ALARMS = Alarms.AlarmKind.values();
 
     private final BytesReader in;
 
@@ -20,21 +20,21 @@ public final class CommandReader {
         this.in = in;
     }
 
-    public Command read() {
+    public StoreCommand read() {
         int tag = in.tag();
         return switch (tag) {
-            case Tag.COMPACT -> new Command.Compact(in.number());
-            case Tag.LEASE_GRANT -> new Command.LeaseGrant(in.number(), in.number());
-            case Tag.LEASE_REVOKE -> new Command.LeaseRevoke(in.number());
-            case Tag.SET_ALARM ->
-                    new Command.SetAlarm(
+            case CommandTags.COMPACT -> new StoreCommand.Compact(in.number());
+            case CommandTags.LEASE_GRANT -> new StoreCommand.LeaseGrant(in.number(), in.number());
+            case CommandTags.LEASE_REVOKE -> new StoreCommand.LeaseRevoke(in.number());
+            case CommandTags.SET_ALARM ->
+                    new StoreCommand.SetAlarm(
                             new Alarms.Alarm(in.number(), ALARMS[in.tag()]), in.flag());
-            case Tag.CHANGE_AUTH -> new Command.ChangeAuth(AuthCodec.readChange(in));
-            case Tag.ISSUE_TOKEN ->
-                    new Command.IssueToken(in.text(), in.text(), in.number(), in.number());
-            case Tag.CALLED_BY -> new Command.CalledBy(new Caller(in.text(), in.number()), read());
+            case CommandTags.CHANGE_AUTH -> new StoreCommand.ChangeAuth(AuthCodec.readChange(in));
+            case CommandTags.ISSUE_TOKEN ->
+                    new StoreCommand.IssueToken(in.text(), in.text(), in.number(), in.number());
+            case CommandTags.CALLED_BY -> new StoreCommand.WithCaller(new Caller(in.text(), in.number()), read());
             default -> {
-                if (operation(tag) instanceof Command command) {
+                if (operation(tag) instanceof StoreCommand command) {
                     yield command;
                 }
                 throw new IllegalArgumentException("a read in the place of a command");
@@ -42,61 +42,61 @@ public final class CommandReader {
         };
     }
 
-    private Operation operation(int tag) {
+    private KvOperation operation(int tag) {
         return switch (tag) {
-            case Tag.PUT ->
-                    new Operation.Put(
+            case CommandTags.PUT ->
+                    new KvOperation.Put(
                             in.bytes(), in.bytes(), in.number(), in.flag(), in.flag(), in.flag());
-            case Tag.DELETE -> new Operation.Delete(keyRange(), in.flag());
-            case Tag.TXN -> new Operation.Txn(comparisons(), operations(), operations());
-            case Tag.RANGE -> range();
+            case CommandTags.DELETE -> new KvOperation.Delete(keyRange(), in.flag());
+            case CommandTags.TXN -> new KvOperation.Txn(comparisons(), operations(), operations());
+            case CommandTags.RANGE -> range();
             default -> throw new IllegalArgumentException("a command of the unknown kind " + tag);
         };
     }
 
-    private List<Operation> operations() {
-        var operations = new ArrayList<Operation>();
+    private List<KvOperation> operations() {
+        var operations = new ArrayList<KvOperation>();
         for (long left = in.number(); left > 0; left--) {
             operations.add(operation(in.tag()));
         }
         return operations;
     }
 
-    private List<Comparison> comparisons() {
-        var comparisons = new ArrayList<Comparison>();
+    private List<TxnComparison> comparisons() {
+        var comparisons = new ArrayList<TxnComparison>();
         for (long left = in.number(); left > 0; left--) {
-            comparisons.add(new Comparison(keyRange(), RELATIONS[in.tag()], operand()));
+            comparisons.add(new TxnComparison(keyRange(), RELATIONS[in.tag()], operand()));
         }
         return comparisons;
     }
 
-    private Comparison.Operand operand() {
+    private TxnComparison.Operand operand() {
         int tag = in.tag();
         return switch (tag) {
-            case Tag.VERSION -> new Comparison.Operand.Version(in.number());
-            case Tag.CREATE_REVISION -> new Comparison.Operand.CreateRevision(in.number());
-            case Tag.MOD_REVISION -> new Comparison.Operand.ModRevision(in.number());
-            case Tag.LEASE -> new Comparison.Operand.Lease(in.number());
-            case Tag.VALUE -> new Comparison.Operand.Value(in.bytes());
+            case CommandTags.VERSION -> new TxnComparison.Operand.Version(in.number());
+            case CommandTags.CREATE_REVISION -> new TxnComparison.Operand.CreateRevision(in.number());
+            case CommandTags.MOD_REVISION -> new TxnComparison.Operand.ModRevision(in.number());
+            case CommandTags.LEASE -> new TxnComparison.Operand.Lease(in.number());
+            case CommandTags.VALUE -> new TxnComparison.Operand.Value(in.bytes());
             default -> throw new IllegalArgumentException("an operand of the unknown kind " + tag);
         };
     }
 
-    private Operation.Range range() {
-        return new Operation.Range(
+    private KvOperation.Range range() {
+        return new KvOperation.Range(
                 keyRange(),
                 in.number(),
                 in.number(),
                 sort(),
                 in.flag(),
                 in.flag(),
-                new Operation.Bounds(in.number(), in.number(), in.number(), in.number()));
+                new KvOperation.RevisionBounds(in.number(), in.number(), in.number(), in.number()));
     }
 
-    private Sort sort() {
+    private RangeSort sort() {
         int tag = in.tag();
-        var target = TARGETS[tag % Tag.AFTER_LIMIT];
-        return new Sort(target, in.flag(), tag >= Tag.AFTER_LIMIT);
+        var target = TARGETS[tag % CommandTags.AFTER_LIMIT];
+        return new RangeSort(target, in.flag(), tag >= CommandTags.AFTER_LIMIT);
     }
 
     private KeyRange keyRange() {

@@ -21,41 +21,41 @@ public final class CommandWriter {
         this.out = out;
     }
 
-    public void write(Command command) {
+    public void write(StoreCommand command) {
         switch (command) {
-            case Operation operation -> operation(operation);
-            case Command.Compact compact -> {
-                out.tag(Tag.COMPACT);
+            case KvOperation operation -> operation(operation);
+            case StoreCommand.Compact compact -> {
+                out.tag(CommandTags.COMPACT);
                 out.number(compact.revision());
             }
-            case Command.LeaseGrant grant -> {
-                out.tag(Tag.LEASE_GRANT);
+            case StoreCommand.LeaseGrant grant -> {
+                out.tag(CommandTags.LEASE_GRANT);
                 out.number(grant.id());
                 out.number(grant.ttlSeconds());
             }
-            case Command.LeaseRevoke revoke -> {
-                out.tag(Tag.LEASE_REVOKE);
+            case StoreCommand.LeaseRevoke revoke -> {
+                out.tag(CommandTags.LEASE_REVOKE);
                 out.number(revoke.id());
             }
-            case Command.SetAlarm(var alarm, boolean active) -> {
-                out.tag(Tag.SET_ALARM);
+            case StoreCommand.SetAlarm(var alarm, boolean active) -> {
+                out.tag(CommandTags.SET_ALARM);
                 out.number(alarm.member());
                 out.tag(alarm.kind().ordinal());
                 out.flag(active);
             }
-            case Command.ChangeAuth(var change) -> {
-                out.tag(Tag.CHANGE_AUTH);
+            case StoreCommand.ChangeAuth(var change) -> {
+                out.tag(CommandTags.CHANGE_AUTH);
                 AuthCodec.write(change, out);
             }
-            case Command.IssueToken issue -> {
-                out.tag(Tag.ISSUE_TOKEN);
+            case StoreCommand.IssueToken issue -> {
+                out.tag(CommandTags.ISSUE_TOKEN);
                 out.text(issue.user());
                 out.text(issue.token());
                 out.number(issue.authRevision());
                 out.number(issue.issuedMillis());
             }
-            case Command.CalledBy(var caller, var inner) -> {
-                out.tag(Tag.CALLED_BY);
+            case StoreCommand.WithCaller(var caller, var inner) -> {
+                out.tag(CommandTags.CALLED_BY);
                 out.text(caller.user());
                 out.number(caller.revision());
                 write(inner);
@@ -63,17 +63,17 @@ public final class CommandWriter {
         }
     }
 
-    private void operation(Operation operation) {
+    private void operation(KvOperation operation) {
         switch (operation) {
-            case Operation.Put put -> put(put);
-            case Operation.Range range -> range(range);
-            case Operation.Delete delete -> {
-                out.tag(Tag.DELETE);
+            case KvOperation.Put put -> put(put);
+            case KvOperation.Range range -> range(range);
+            case KvOperation.Delete delete -> {
+                out.tag(CommandTags.DELETE);
                 range(delete.range());
                 out.flag(delete.previous());
             }
-            case Operation.Txn txn -> {
-                out.tag(Tag.TXN);
+            case KvOperation.Txn txn -> {
+                out.tag(CommandTags.TXN);
                 out.number(txn.comparisons().size());
                 txn.comparisons().forEach(this::comparison);
                 operations(txn.success());
@@ -82,13 +82,13 @@ public final class CommandWriter {
         }
     }
 
-    private void operations(List<Operation> operations) {
+    private void operations(List<KvOperation> operations) {
         out.number(operations.size());
         operations.forEach(this::operation);
     }
 
-    private void put(Operation.Put put) {
-        out.tag(Tag.PUT);
+    private void put(KvOperation.Put put) {
+        out.tag(CommandTags.PUT);
         out.bytes(put.key());
         out.bytes(put.value());
         out.number(put.lease());
@@ -97,14 +97,14 @@ public final class CommandWriter {
         out.flag(put.ignoreLease());
     }
 
-    private void range(Operation.Range range) {
-        out.tag(Tag.RANGE);
+    private void range(KvOperation.Range range) {
+        out.tag(CommandTags.RANGE);
         range(range.range());
         out.number(range.limit());
         out.number(range.revision());
         out.tag(
                 range.sort().target().ordinal()
-                        + (range.sort().afterLimit() ? Tag.AFTER_LIMIT : 0));
+                        + (range.sort().afterLimit() ? CommandTags.AFTER_LIMIT : 0));
         out.flag(range.sort().descending());
         out.flag(range.keysOnly());
         out.flag(range.countOnly());
@@ -114,18 +114,18 @@ public final class CommandWriter {
         out.number(range.bounds().maxCreateRevision());
     }
 
-    private void comparison(Comparison comparison) {
+    private void comparison(TxnComparison comparison) {
         range(comparison.range());
         out.tag(comparison.relation().ordinal());
         switch (comparison.operand()) {
-            case Comparison.Operand.Version(long version) -> operand(Tag.VERSION, version);
-            case Comparison.Operand.CreateRevision(long revision) ->
-                    operand(Tag.CREATE_REVISION, revision);
-            case Comparison.Operand.ModRevision(long revision) ->
-                    operand(Tag.MOD_REVISION, revision);
-            case Comparison.Operand.Lease(long id) -> operand(Tag.LEASE, id);
-            case Comparison.Operand.Value(byte[] value) -> {
-                out.tag(Tag.VALUE);
+            case TxnComparison.Operand.Version(long version) -> operand(CommandTags.VERSION, version);
+            case TxnComparison.Operand.CreateRevision(long revision) ->
+                    operand(CommandTags.CREATE_REVISION, revision);
+            case TxnComparison.Operand.ModRevision(long revision) ->
+                    operand(CommandTags.MOD_REVISION, revision);
+            case TxnComparison.Operand.Lease(long id) -> operand(CommandTags.LEASE, id);
+            case TxnComparison.Operand.Value(byte[] value) -> {
+                out.tag(CommandTags.VALUE);
                 out.bytes(value);
             }
         }

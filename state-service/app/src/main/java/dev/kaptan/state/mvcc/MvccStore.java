@@ -11,9 +11,9 @@ import java.util.function.Consumer;
  */
 public final class MvccStore {
 
-    private final History history;
-    private volatile State state;
-    private volatile Size size;
+    private final RevisionHistory history;
+    private volatile MvccState state;
+    private volatile HeapSize size;
 
     /**
      * What the store holds, in rough heap bytes.
@@ -21,20 +21,20 @@ public final class MvccStore {
      * @param live the newest version of every key
      * @param superseded what only the history keeps
      */
-    public record Size(long live, long superseded) {}
+    public record HeapSize(long live, long superseded) {}
 
     /** An empty store; as in etcd its revision is 1, and 0 stands for "never compacted". */
     public MvccStore() {
-        this(new History(new Revision(0, CountedTree.empty(), List.of())), 0);
-        history.append(new Revision(1, CountedTree.empty(), List.of()));
-        state = new State(history.at(1), CountedTree.empty(), CountedTree.empty());
+        this(new RevisionHistory(new Revision(0, OrderStatisticTree.empty(), List.of())), 0);
+        history.append(new Revision(1, OrderStatisticTree.empty(), List.of()));
+        state = new MvccState(history.at(1), OrderStatisticTree.empty(), OrderStatisticTree.empty());
     }
 
-    private MvccStore(History history, long live) {
+    private MvccStore(RevisionHistory history, long live) {
         this.history = history;
         this.state =
-                new State(history.at(history.last()), CountedTree.empty(), CountedTree.empty());
-        this.size = new Size(live, history.weight());
+                new MvccState(history.at(history.last()), OrderStatisticTree.empty(), OrderStatisticTree.empty());
+        this.size = new HeapSize(live, history.weight());
     }
 
     /**
@@ -43,24 +43,24 @@ public final class MvccStore {
      * @param keys all keys at that revision, sorted
      * @param changes the changes of that revision
      */
-    public static MvccStore beginningAt(long revision, List<KeyValue> keys, List<Change> changes) {
-        var tree = CountedTree.ofSorted(keys.stream().map(KeyValue::key).toList(), keys);
-        var attachments = CountedTree.<byte[]>empty();
+    public static MvccStore beginningAt(long revision, List<KeyValue> keys, List<KeyChange> changes) {
+        var tree = OrderStatisticTree.ofSorted(keys.stream().map(KeyValue::key).toList(), keys);
+        var attachments = OrderStatisticTree.<byte[]>empty();
         long live = 0;
         for (var entry : keys) {
             live += entry.weight();
             if (entry.lease() != 0) {
-                var attachment = State.attachmentKey(entry.lease(), entry.key());
+                var attachment = MvccState.attachmentKey(entry.lease(), entry.key());
                 attachments = attachments.put(attachment, entry.key());
             }
         }
         var events = changes.stream().map(MvccStore::withoutPrevious).toList();
         var base = new Revision(revision, tree, events);
-        return restored(new History(base), new State(base, CountedTree.empty(), attachments), live);
+        return restored(new RevisionHistory(base), new MvccState(base, OrderStatisticTree.empty(), attachments), live);
     }
 
     /** A store as a snapshot describes it. */
-    static MvccStore restored(History history, State state, long live) {
+    static MvccStore restored(RevisionHistory history, MvccState state, long live) {
         var store = new MvccStore(history, live);
         store.state = state;
         return store;
@@ -73,12 +73,14 @@ public final class MvccStore {
     public MvccStore leapt(long by) {
         var head = new Revision(revision() + by, state.head().keys(), List.of());
         var leapt =
-                new State(head, state.leases(), state.attachments(), state.auth(), state.alarms());
-        return restored(new History(head), leapt, size.live());
+                new MvccState(head, state.leases(), state.attachments(), state.auth(), state.alarms());
+        return restored(new RevisionHistory(head), leapt, size.live());
     }
 
-    /** Throws {@link Refused}, having changed nothing, for what the state forbids. */
-    public Result apply(Command command) {
+    /**
+     * Throws {@link RequestRejectedException}, having changed nothing, for what the state forbids.
+     */
+    public CommandResult apply(StoreCommand command) {
         var plan = plan();
         var result = plan.execute(command);
         publish(plan);
@@ -86,12 +88,12 @@ public final class MvccStore {
     }
 
     /** Begins a plan on the current state. */
-    public Plan plan() {
-        return new Plan(state, history);
+    public StagedChanges plan() {
+        return new StagedChanges(state, history);
     }
 
     /** Makes a plan's changes visible. Nothing else may have been published since it was begun. */
-    public void publish(Plan plan) {
+    public void publish(StagedChanges plan) {
         if (plan.base() != state) {
             throw new IllegalStateException("the store has moved on since the plan was made");
         }
@@ -105,12 +107,12 @@ public final class MvccStore {
         if (plan.compactedRevision() > history.first()) {
             history.compact(plan.compactedRevision());
         }
-        size = new Size(live, history.weight());
+        size = new HeapSize(live, history.weight());
         state = plan.state();
     }
 
-    public View view() {
-        return new View(state, history);
+    public ReadView view() {
+        return new ReadView(state, history);
     }
 
     public long revision() {
@@ -122,26 +124,28 @@ public final class MvccStore {
         return history.first();
     }
 
-    public Size size() {
+    public HeapSize size() {
         return size;
     }
 
-    /** Hands out a revision's events; throws {@link Refused} if it has been compacted. */
-    public void events(long revision, Consumer<Event> consumer) {
+    /**
+     * Hands out a revision's events; throws {@link RequestRejectedException} if it has been compacted.
+     */
+    public void events(long revision, Consumer<KeyEvent> consumer) {
         history.at(revision).events().forEach(consumer);
     }
 
-    private static Event withoutPrevious(Change change) {
+    private static KeyEvent withoutPrevious(KeyChange change) {
         return change.deletion()
-                ? new Event.Delete(change.entry(), null)
-                : new Event.Put(change.entry(), null);
+                ? new KeyEvent.Delete(change.entry(), null)
+                : new KeyEvent.Put(change.entry(), null);
     }
 
-    State state() {
+    MvccState state() {
         return state;
     }
 
-    History history() {
+    RevisionHistory history() {
         return history;
     }
 }

@@ -3,11 +3,11 @@ package dev.kaptan.state.mvcc;
 import java.util.List;
 
 /** What one write changed, and all keys after it. */
-record Revision(long number, CountedTree<KeyValue> keys, List<Event> events) {
+record Revision(long number, OrderStatisticTree<KeyValue> keys, List<KeyEvent> events) {
 
     /** The same once nothing is known of the time before it. */
     Revision withoutPast() {
-        return new Revision(number, keys, events.stream().map(Event::withoutPast).toList());
+        return new Revision(number, keys, events.stream().map(KeyEvent::withoutPast).toList());
     }
 
     /**

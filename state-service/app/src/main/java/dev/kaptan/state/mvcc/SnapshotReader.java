@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * Builds a store from what {@link Snapshot} wrote; a damaged snapshot is an {@link IOException}.
+ * Builds a store from what {@link StoreSnapshot} wrote; a damaged snapshot is an {@link IOException}.
  */
 public final class SnapshotReader {
 
@@ -29,7 +29,7 @@ public final class SnapshotReader {
 
     private MvccStore store() throws IOException {
         boolean first = isFirstForm();
-        var history = new History(readBase());
+        var history = new RevisionHistory(readBase());
         for (int left = in.readInt(); left > 0; left--) {
             history.append(readRevision(history.at(history.last())));
         }
@@ -37,27 +37,27 @@ public final class SnapshotReader {
         var administration = first ? null : readBytes();
         verifyChecksum();
         var head = history.at(history.last());
-        var attachments = CountedTree.<byte[]>empty();
+        var attachments = OrderStatisticTree.<byte[]>empty();
         long live = 0;
         for (var entry : head.keys().values()) {
             live += entry.weight();
             if (entry.lease() != 0) {
                 attachments =
                         attachments.put(
-                                State.attachmentKey(entry.lease(), entry.key()), entry.key());
+                                MvccState.attachmentKey(entry.lease(), entry.key()), entry.key());
             }
         }
-        var state = new State(head, leases, attachments);
+        var state = new MvccState(head, leases, attachments);
         if (administration != null) {
-            state = Administration.decode(state, administration);
+            state = AdminStateCodec.decode(state, administration);
         }
         return MvccStore.restored(history, state, live);
     }
 
     private boolean isFirstForm() throws IOException {
-        var magic = in.readNBytes(Snapshot.MAGIC.length);
-        boolean first = Arrays.equals(magic, Snapshot.FIRST_MAGIC);
-        if (!first && !Arrays.equals(magic, Snapshot.MAGIC)) {
+        var magic = in.readNBytes(StoreSnapshot.MAGIC.length);
+        boolean first = Arrays.equals(magic, StoreSnapshot.FIRST_MAGIC);
+        if (!first && !Arrays.equals(magic, StoreSnapshot.MAGIC)) {
             throw new IOException("this is no snapshot of the state service");
         }
         return first;
@@ -73,8 +73,8 @@ public final class SnapshotReader {
             keys.add(entry.key());
             entries.add(entry);
         }
-        var tree = CountedTree.ofSorted(keys, entries);
-        return new Revision(number, tree, readEvents(number, CountedTree.empty()));
+        var tree = OrderStatisticTree.ofSorted(keys, entries);
+        return new Revision(number, tree, readEvents(number, OrderStatisticTree.empty()));
     }
 
     private Revision readRevision(Revision before) throws IOException {
@@ -84,23 +84,23 @@ public final class SnapshotReader {
         for (var event : events) {
             var entry = event.entry();
             keys =
-                    event instanceof Event.Put
+                    event instanceof KeyEvent.Put
                             ? keys.put(entry.key(), entry)
                             : keys.remove(entry.key());
         }
         return new Revision(number, keys, events);
     }
 
-    private List<Event> readEvents(long number, CountedTree<KeyValue> before) throws IOException {
-        var events = new ArrayList<Event>(1);
+    private List<KeyEvent> readEvents(long number, OrderStatisticTree<KeyValue> before) throws IOException {
+        var events = new ArrayList<KeyEvent>(1);
         for (int left = in.readInt(); left > 0; left--) {
             byte kind = in.readByte();
             var entry = readEntry(number);
             var previous = before.get(entry.key());
             events.add(
-                    kind == Snapshot.PUT
-                            ? new Event.Put(entry, previous)
-                            : new Event.Delete(entry, previous));
+                    kind == StoreSnapshot.PUT
+                            ? new KeyEvent.Put(entry, previous)
+                            : new KeyEvent.Delete(entry, previous));
         }
         return List.copyOf(events);
     }
@@ -113,11 +113,11 @@ public final class SnapshotReader {
         return new KeyValue(key, value, createRevision, modRevision, version, in.readLong());
     }
 
-    private CountedTree<State.Lease> readLeases() throws IOException {
-        var leases = CountedTree.<State.Lease>empty();
+    private OrderStatisticTree<MvccState.Lease> readLeases() throws IOException {
+        var leases = OrderStatisticTree.<MvccState.Lease>empty();
         for (int left = in.readInt(); left > 0; left--) {
             long id = in.readLong();
-            leases = leases.put(State.leaseKey(id), new State.Lease(id, in.readLong()));
+            leases = leases.put(MvccState.leaseKey(id), new MvccState.Lease(id, in.readLong()));
         }
         return leases;
     }

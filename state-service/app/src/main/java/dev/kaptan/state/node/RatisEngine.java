@@ -1,12 +1,12 @@
 package dev.kaptan.state.node;
 
-import dev.kaptan.state.lease.LeaderLeases;
+import dev.kaptan.state.lease.ForwardingLeaseTracker;
 import dev.kaptan.state.lease.Lessor;
-import dev.kaptan.state.log.LogException;
-import dev.kaptan.state.ratis.DirectoryLock;
+import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.state.ratis.DataDirectoryLock;
 import dev.kaptan.state.ratis.RatisLog;
 import dev.kaptan.state.ratis.RatisSettings;
-import dev.kaptan.state.store.StoreMachine;
+import dev.kaptan.state.store.StoreStateMachine;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  *
  * @param progress receives a message every few seconds while a single member replays its log
  */
-public record RatisEngine(RatisSettings settings, Consumer<String> progress) implements Engine {
+public record RatisEngine(RatisSettings settings, Consumer<String> progress) implements StorageEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisEngine.class);
 
@@ -29,16 +29,16 @@ public record RatisEngine(RatisSettings settings, Consumer<String> progress) imp
     }
 
     @Override
-    public Running start(StoreMachine machine) throws IOException {
+    public RunningEngine start(StoreStateMachine machine) throws IOException {
         var lessor = new Lessor(System::nanoTime);
         // Until Raft says otherwise.
         lessor.leading(false);
         machine.listen(lessor);
-        machine.answerWith(question -> LeaderLeases.answer(lessor, question));
-        var lock = new DirectoryLock(settings.directory());
+        machine.answerWith(question -> ForwardingLeaseTracker.answer(lessor, question));
+        var lock = new DataDirectoryLock(settings.directory());
         try {
             var log = new RatisLog<>(settings, machine, progress);
-            return new Running(log, new LeaderLeases(lessor, log), () -> end(log, lock));
+            return new RunningEngine(log, new ForwardingLeaseTracker(lessor, log), () -> end(log, lock));
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -53,13 +53,13 @@ public record RatisEngine(RatisSettings settings, Consumer<String> progress) imp
         if (log.works() && log.alone() && log.hasEntriesAfterSnapshot()) {
             try {
                 log.snapshot();
-            } catch (LogException e) { // the log still holds every entry
+            } catch (ReplicatedLogException e) { // the log still holds every entry
                 LOG.warn("no snapshot was taken before the stop: {}", e.getMessage());
             }
         }
     }
 
-    private static void end(RatisLog<?> log, DirectoryLock lock) {
+    private static void end(RatisLog<?> log, DataDirectoryLock lock) {
         snapshotBeforeStop(log);
         log.close();
         try {

@@ -3,13 +3,13 @@ package dev.kaptan.state.node;
 import dev.kaptan.state.auth.Caller;
 import dev.kaptan.state.grpc.GrpcServer;
 import dev.kaptan.state.grpc.GrpcSettings;
-import dev.kaptan.state.grpc.Traffic;
-import dev.kaptan.state.grpc.WatchTraffic;
-import dev.kaptan.state.lease.Leases;
-import dev.kaptan.state.log.LogException;
-import dev.kaptan.state.mvcc.Command;
+import dev.kaptan.state.grpc.GrpcTrafficCounter;
+import dev.kaptan.state.grpc.WatchStats;
+import dev.kaptan.state.lease.LeaseTracker;
+import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.store.StateStore;
-import dev.kaptan.state.store.StoreMachine;
+import dev.kaptan.state.store.StoreStateMachine;
 import dev.kaptan.state.watch.WatchHub;
 
 import org.slf4j.Logger;
@@ -41,11 +41,11 @@ public final class StateNode implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("state-timer").daemon().factory());
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-    private final StoreMachine machine = new StoreMachine();
+    private final StoreStateMachine machine = new StoreStateMachine();
     private final WatchHub hub = new WatchHub();
-    private final LeaderChanges leaderChanges = new LeaderChanges();
+    private final LeaderChangeCounter leaderChanges = new LeaderChangeCounter();
     private final List<Runnable> opened = new ArrayList<>();
-    private final Leases leases;
+    private final LeaseTracker leases;
     private final StateStore store;
     private final long self;
     private final GrpcServer server;
@@ -56,7 +56,7 @@ public final class StateNode implements AutoCloseable {
      * @param metrics in Prometheus' text format, for clients that ask for them
      */
     public StateNode(
-            Engine engine, GrpcSettings grpc, Retention retention, Supplier<String> metrics)
+            StorageEngine engine, GrpcSettings grpc, HistoryRetention retention, Supplier<String> metrics)
             throws IOException {
         machine.listen(hub);
         var tokens = GrpcServer.tokens(machine);
@@ -82,7 +82,7 @@ public final class StateNode implements AutoCloseable {
             close();
             throw e;
         }
-        var compaction = new Compaction(store, retention, System::nanoTime);
+        var compaction = new AutoCompactor(store, retention, System::nanoTime);
         leaderChanges.observe(store.leader());
         executor.execute(this::catchUp);
         every(1, this::checkLeader);
@@ -113,11 +113,11 @@ public final class StateNode implements AutoCloseable {
         return server.quotaBytes();
     }
 
-    public Traffic traffic() {
+    public GrpcTrafficCounter traffic() {
         return server.traffic();
     }
 
-    public WatchTraffic watchTraffic() {
+    public WatchStats watchTraffic() {
         return server.watchTraffic();
     }
 
@@ -150,7 +150,7 @@ public final class StateNode implements AutoCloseable {
             try {
                 store.catchUp();
                 return;
-            } catch (LogException notYet) {
+            } catch (ReplicatedLogException notYet) {
                 LOG.debug("this member has not caught up yet: {}", notYet.getMessage());
             }
             try {
@@ -182,9 +182,9 @@ public final class StateNode implements AutoCloseable {
     }
 
     /** Adds the store's own identity where authentication requires one. */
-    private Command ofTheStore(Command command) {
+    private StoreCommand ofTheStore(StoreCommand command) {
         return store.readLocally().auth().enabled()
-                ? new Command.CalledBy(Caller.STORE, command)
+                ? new StoreCommand.WithCaller(Caller.STORE, command)
                 : command;
     }
 
@@ -192,8 +192,8 @@ public final class StateNode implements AutoCloseable {
     private void revoke(List<Long> ids) {
         try {
             store.executeLeading(
-                    ids.stream().map(id -> ofTheStore(new Command.LeaseRevoke(id))).toList());
-        } catch (LogException e) {
+                    ids.stream().map(id -> ofTheStore(new StoreCommand.LeaseRevoke(id))).toList());
+        } catch (ReplicatedLogException e) {
             LOG.warn("{} expired leases are not revoked yet: {}", ids.size(), e.getMessage());
         }
     }

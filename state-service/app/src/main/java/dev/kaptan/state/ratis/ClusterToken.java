@@ -1,6 +1,6 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.codec.CheckedText;
+import dev.kaptan.state.codec.ChecksummedTextFile;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,11 +21,11 @@ public final class ClusterToken {
      */
     public static String of(Path directory, String setting) throws IOException {
         var file = file(directory);
-        return Files.exists(file) ? CheckedText.read(file) : setting;
+        return Files.exists(file) ? ChecksummedTextFile.read(file) : setting;
     }
 
     static void write(Path directory, String token) throws IOException {
-        CheckedText.write(file(directory), token);
+        ChecksummedTextFile.write(file(directory), token);
     }
 
     private static Path file(Path directory) {

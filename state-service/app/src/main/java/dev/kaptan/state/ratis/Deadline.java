@@ -1,7 +1,7 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.LogException;
 import dev.kaptan.state.log.MembershipException;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +33,7 @@ record Deadline(long nanos) {
     }
 
     /**
-     * Waits for what is asked for. What it fails with is thrown if it is an exception of ours;
-     * {@link LogException} says everything else, as it says that no time is left.
+     * Waits for what is asked for. What it fails with is thrown if it is an exception of ours; {@link ReplicatedLogException} says everything else, as it says that no time is left.
      */
     <T> T await(Future<T> asked) {
         try {
@@ -42,15 +41,15 @@ record Deadline(long nanos) {
         } catch (ExecutionException e) {
             throw reason(e.getCause());
         } catch (TimeoutException e) {
-            throw LogException.timeout(e);
+            throw ReplicatedLogException.timeout(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw LogException.timeout(e);
+            throw ReplicatedLogException.timeout(e);
         }
     }
 
     /** Sleeps before another try; throws what {@code otherwise} is where no time is left. */
-    void pauseOr(LogException otherwise) {
+    void pauseOr(ReplicatedLogException otherwise) {
         if (over()) {
             throw otherwise;
         }
@@ -58,15 +57,15 @@ record Deadline(long nanos) {
             Thread.sleep(Math.min(PAUSE_MILLIS, millisLeft()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw LogException.timeout(e);
+            throw ReplicatedLogException.timeout(e);
         }
     }
 
     private static RuntimeException reason(@Nullable Throwable cause) {
         return switch (cause) {
-            case LogException ours -> ours;
+            case ReplicatedLogException ours -> ours;
             case MembershipException ours -> ours;
-            case null, default -> LogException.timeout(cause);
+            case null, default -> ReplicatedLogException.timeout(cause);
         };
     }
 }

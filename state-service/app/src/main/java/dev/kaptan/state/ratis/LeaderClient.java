@@ -1,7 +1,7 @@
 package dev.kaptan.state.ratis;
 
 import dev.kaptan.state.codec.BytesReader;
-import dev.kaptan.state.log.LogException;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
@@ -13,14 +13,14 @@ import java.util.function.Predicate;
 /** Sends calls to the leader, which may be this member. */
 final class LeaderClient {
 
-    private final Raft raft;
+    private final RaftGroupView raft;
     private final PeerClient peers;
-    private final PeerService.Handler own;
+    private final PeerService.CallHandler own;
 
     /**
      * @param own this member's answers
      */
-    LeaderClient(Raft raft, PeerClient peers, PeerService.Handler own) {
+    LeaderClient(RaftGroupView raft, PeerClient peers, PeerService.CallHandler own) {
         this.raft = raft;
         this.peers = peers;
         this.own = own;
@@ -33,30 +33,29 @@ final class LeaderClient {
 
     /** Asks for what must not happen twice: tries again only while it has surely not happened. */
     BytesReader order(PeerCall call, byte[] content, Deadline deadline) {
-        return ask(call, content, deadline, e -> e.reason() == LogException.Reason.NO_LEADER);
+        return ask(call, content, deadline, e -> e.reason() == ReplicatedLogException.Reason.NO_LEADER);
     }
 
     /**
-     * The future fails where the leader cannot be reached: with {@link LogException} only if it has
-     * surely heard nothing.
+     * The future fails where the leader cannot be reached: with {@link ReplicatedLogException} only if it has surely heard nothing.
      */
     CompletableFuture<byte[]> call(
             RaftPeerId leader, PeerCall call, byte[] content, Duration patience) {
         if (leader.equals(raft.self())) {
-            return own.answer(call, content).thenApply(PeerAnswer::given).toCompletableFuture();
+            return own.answer(call, content).thenApply(PeerResponseCodec::given).toCompletableFuture();
         }
         var address = raft.addressOf(leader);
         return address == null || !peers.connected(address)
-                ? CompletableFuture.failedFuture(LogException.noLeader(null))
+                ? CompletableFuture.failedFuture(ReplicatedLogException.noLeader(null))
                 : peers.call(address, call, content, patience);
     }
 
     private BytesReader ask(
-            PeerCall call, byte[] content, Deadline deadline, Predicate<LogException> again) {
+            PeerCall call, byte[] content, Deadline deadline, Predicate<ReplicatedLogException> again) {
         while (true) {
             try {
                 return askOnce(call, content, deadline);
-            } catch (LogException e) {
+            } catch (ReplicatedLogException e) {
                 if (!again.test(e)) {
                     throw e;
                 }
@@ -68,9 +67,9 @@ final class LeaderClient {
     private BytesReader askOnce(PeerCall call, byte[] content, Deadline deadline) {
         @Nullable RaftPeerId leader = raft.leader();
         if (leader == null) {
-            throw LogException.noLeader(null);
+            throw ReplicatedLogException.noLeader(null);
         }
         var patience = Duration.ofMillis(deadline.millisLeft());
-        return PeerAnswer.read(deadline.await(call(leader, call, content, patience)));
+        return PeerResponseCodec.read(deadline.await(call(leader, call, content, patience)));
     }
 }

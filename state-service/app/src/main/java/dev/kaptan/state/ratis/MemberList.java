@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param known those that Raft counts, then those that were added and have not started
  */
-record MemberList(List<Known> known) {
+record MemberList(List<KnownMember> known) {
 
     /**
      * A member.
@@ -23,16 +23,16 @@ record MemberList(List<Known> known) {
      * @param taking whether Raft counts it; false for one that has not started yet
      * @param started whether its name is known
      */
-    record Known(
+    record KnownMember(
             RaftPeerId peer,
             String address,
             boolean taking,
             boolean started,
             LogStatus.Member member) {}
 
-    static MemberList of(Raft raft, Roster roster, Identity identity, String scheme) {
-        var known = new ArrayList<Known>();
-        var maker = new Maker(roster, identity, scheme);
+    static MemberList of(RaftGroupView raft, MemberRoster roster, ClusterIdentity identity, String scheme) {
+        var known = new ArrayList<KnownMember>();
+        var maker = new KnownMemberFactory(roster, identity, scheme);
         raft.voters()
                 .forEach(each ->
                         known.add(maker.known(each.getId(), each.getAddress(), true, false)));
@@ -50,7 +50,7 @@ record MemberList(List<Known> known) {
     }
 
     List<LogStatus.Member> members() {
-        return known.stream().map(Known::member).toList();
+        return known.stream().map(KnownMember::member).toList();
     }
 
     /** The one that goes by this name in Raft; null where it was removed. */
@@ -58,7 +58,7 @@ record MemberList(List<Known> known) {
         return known.stream()
                 .filter(each -> each.peer().equals(peer))
                 .findFirst()
-                .map(Known::member)
+                .map(KnownMember::member)
                 .orElse(null);
     }
 
@@ -77,13 +77,13 @@ record MemberList(List<Known> known) {
     }
 
     /** The members without the facts that only clients need. */
-    static Told read(BytesReader in) {
-        var seen = new ArrayList<Seen>();
+    static ReportedMembers read(BytesReader in) {
+        var seen = new ArrayList<ReportedMember>();
         for (long left = in.number(); left > 0; left--) {
-            seen.add(new Seen(RaftPeerId.valueOf(in.text()), in.text(), in.flag(), in.flag()));
+            seen.add(new ReportedMember(RaftPeerId.valueOf(in.text()), in.text(), in.flag(), in.flag()));
         }
         // Members of earlier versions did not say.
-        return new Told(List.copyOf(seen), !in.hasMore() || in.flag());
+        return new ReportedMembers(List.copyOf(seen), !in.hasMore() || in.flag());
     }
 
     /**
@@ -92,15 +92,15 @@ record MemberList(List<Known> known) {
      * @param current whether a majority has confirmed them; a member that has just started may miss
      *     recent changes
      */
-    record Told(List<Seen> members, boolean current) {}
+    record ReportedMembers(List<ReportedMember> members, boolean current) {}
 
     /** A member as another one tells of it. */
-    record Seen(RaftPeerId peer, String address, boolean taking, boolean started) {}
+    record ReportedMember(RaftPeerId peer, String address, boolean taking, boolean started) {}
 
-    private record Maker(Roster roster, Identity identity, String scheme) {
+    private record KnownMemberFactory(MemberRoster roster, ClusterIdentity identity, String scheme) {
 
         /** Members that are not on the roster yet keep the name that Raft knows. */
-        Known known(RaftPeerId peer, String address, boolean taking, boolean learner) {
+        KnownMember known(RaftPeerId peer, String address, boolean taking, boolean learner) {
             var entry = roster.of(peer);
             var member =
                     new LogStatus.Member(
@@ -110,7 +110,7 @@ record MemberList(List<Known> known) {
                             entry == null ? List.of() : entry.clientUrls(),
                             learner);
             boolean started = entry != null && entry.name() != null;
-            return new Known(peer, address, taking, started, member);
+            return new KnownMember(peer, address, taking, started, member);
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.LogException;
 import dev.kaptan.state.log.Membership;
 import dev.kaptan.state.log.MembershipException;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.apache.ratis.protocol.RaftPeerId;
 import org.slf4j.Logger;
@@ -25,11 +25,11 @@ final class MemberRegistration {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final RatisSettings settings;
-    private final Roster.Entry wanted;
-    private final Identity identity;
-    private final Raft raft;
+    private final MemberRoster.RosterEntry wanted;
+    private final ClusterIdentity identity;
+    private final RaftGroupView raft;
     private final PeerClient peers;
-    private final Supplier<Roster> roster;
+    private final Supplier<MemberRoster> roster;
     private final Membership membership;
     private final BiConsumer<RaftPeerId, byte[]> append;
 
@@ -38,14 +38,14 @@ final class MemberRegistration {
      */
     MemberRegistration(
             RatisSettings settings,
-            Identity identity,
-            Raft raft,
+            ClusterIdentity identity,
+            RaftGroupView raft,
             PeerClient peers,
-            Supplier<Roster> roster,
+            Supplier<MemberRoster> roster,
             Membership membership,
             BiConsumer<RaftPeerId, byte[]> append) {
         this.settings = settings;
-        this.wanted = new Roster.Entry(settings.self(), null, false, settings.clientUrls());
+        this.wanted = new MemberRoster.RosterEntry(settings.self(), null, false, settings.clientUrls());
         this.identity = identity;
         this.raft = raft;
         this.peers = peers;
@@ -61,7 +61,7 @@ final class MemberRegistration {
                 if (takeStep()) {
                     return;
                 }
-            } catch (LogException
+            } catch (ReplicatedLogException
                     | MembershipException
                     | ExecutionException
                     | TimeoutException notYet) {
@@ -94,7 +94,7 @@ final class MemberRegistration {
     private void announce() {
         var leader = raft.leader();
         if (leader != null) {
-            append.accept(leader, RosterMachine.put(raft.self(), wanted));
+            append.accept(leader, RosterStateMachine.put(raft.self(), wanted));
         }
     }
 
@@ -112,7 +112,7 @@ final class MemberRegistration {
                 continue;
             }
             var self = raft.self().toString().getBytes(StandardCharsets.UTF_8);
-            PeerAnswer.read(
+            PeerResponseCodec.read(
                     peers.call(other.address(), PeerCall.JOIN, self, ADMISSION)
                             .get(ADMISSION.toMillis(), TimeUnit.MILLISECONDS));
         }

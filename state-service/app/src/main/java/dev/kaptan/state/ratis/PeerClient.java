@@ -44,7 +44,7 @@ final class PeerClient implements AutoCloseable {
     /** The term that a member is in, which it tells at once whatever its state. */
     CompletableFuture<Long> term(String address, Duration patience) {
         return call(address, PeerCall.TERM, NOTHING, patience)
-                .thenApply(answer -> PeerAnswer.read(answer).number());
+                .thenApply(answer -> PeerResponseCodec.read(answer).number());
     }
 
     /** The future fails with gRPC's exception; what was asked may have been done then. */
@@ -66,7 +66,7 @@ final class PeerClient implements AutoCloseable {
         var patient = options.withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS);
         Futures.addCallback(
                 ClientCalls.futureUnaryCall(
-                        channel(address).newCall(PeerMethod.CALL, patient), request(call, content)),
+                        channel(address).newCall(PeerGrpcMethod.CALL, patient), request(call, content)),
                 new FutureCallback<byte[]>() {
                     @Override
                     public void onSuccess(byte[] result) {

@@ -24,17 +24,16 @@ final class PeerService {
     static final int HEAD_BYTES = 2 * Long.BYTES + 1;
 
     /** What this member has to say. */
-    interface Handler {
+    interface CallHandler {
         /**
-         * The stage may fail with what {@link PeerAnswer#refusal} knows; may block unless the call
-         * is brief.
+         * The stage may fail with what {@link PeerResponseCodec#refusal} knows; may block unless the call is brief.
          */
         CompletionStage<byte[]> answer(PeerCall call, byte[] content);
     }
 
     private final UUID cluster;
     private final Executor executor;
-    private volatile @Nullable Handler handler;
+    private volatile @Nullable CallHandler handler;
 
     PeerService(RaftGroupId group, Executor executor) {
         this.cluster = group.getUuid();
@@ -42,13 +41,13 @@ final class PeerService {
     }
 
     /** From now on questions are answered. */
-    void answerWith(Handler answering) {
+    void answerWith(CallHandler answering) {
         handler = answering;
     }
 
     ServerServiceDefinition definition() {
-        return ServerServiceDefinition.builder(PeerMethod.SERVICE)
-                .addMethod(PeerMethod.CALL, ServerCalls.asyncUnaryCall(this::serve))
+        return ServerServiceDefinition.builder(PeerGrpcMethod.SERVICE)
+                .addMethod(PeerGrpcMethod.CALL, ServerCalls.asyncUnaryCall(this::serve))
                 .build();
     }
 
@@ -78,7 +77,7 @@ final class PeerService {
     }
 
     private static void answer(
-            Handler handler, PeerCall call, byte[] content, StreamObserver<byte[]> client) {
+            CallHandler handler, PeerCall call, byte[] content, StreamObserver<byte[]> client) {
         try {
             handler.answer(call, content)
                     .whenComplete((answer, failure) -> send(client, answer, failure));
@@ -90,7 +89,7 @@ final class PeerService {
     private static void send(
             StreamObserver<byte[]> client, byte @Nullable [] answer, @Nullable Throwable failure) {
         var refusal = failure == null ? new IllegalStateException() : Futures.cause(failure);
-        client.onNext(answer != null ? PeerAnswer.given(answer) : PeerAnswer.refusal(refusal));
+        client.onNext(answer != null ? PeerResponseCodec.given(answer) : PeerResponseCodec.refusal(refusal));
         client.onCompleted();
     }
 }

@@ -19,7 +19,7 @@ final class PeerTrafficMeter implements PeerTraffic {
 
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();
-    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final List<ProbeListener> listeners = new CopyOnWriteArrayList<>();
 
     @Override
     public long receivedBytes() {
@@ -32,7 +32,7 @@ final class PeerTrafficMeter implements PeerTraffic {
     }
 
     @Override
-    public void onProbe(Listener listener) {
+    public void onProbe(ProbeListener listener) {
         listeners.add(listener);
     }
 

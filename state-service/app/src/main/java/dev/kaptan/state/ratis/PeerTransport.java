@@ -27,69 +27,69 @@ import javax.net.ssl.SSLException;
  */
 final class PeerTransport {
 
-    private static final String ROOM = DiskRoom.class.getName();
+    private static final String ROOM = ClusterDiskSpace.class.getName();
     private static final String WAITERS = RemoteWaiters.class.getName();
     private static final String MEASURES = PeerTrafficMeter.class.getName();
 
     private PeerTransport() {}
 
     /** Ratis finds a transport by the name of its type, which must be that of the class. */
-    static final class Type implements RpcType {
+    static final class PeerRpcType implements RpcType {
 
         // Ratis makes it by reflection from the property's value.
-        public Type() {}
+        public PeerRpcType() {}
 
         @Override
         public String name() {
-            return Type.class.getName();
+            return PeerRpcType.class.getName();
         }
 
         @Override
         public RpcFactory newFactory(Parameters parameters) {
-            return new Factory(parameters);
+            return new PeerRpcFactory(parameters);
         }
     }
 
-    private static final class Factory extends GrpcFactory {
+    private static final class PeerRpcFactory extends GrpcFactory {
 
-        private final DiskRoom room;
+        private final ClusterDiskSpace room;
         private final RemoteWaiters waiters;
         private final PeerTrafficMeter measures;
 
-        Factory(Parameters parameters) {
+        PeerRpcFactory(Parameters parameters) {
             super(parameters);
-            this.room = parameters.getNonNull(ROOM, DiskRoom.class);
+            this.room = parameters.getNonNull(ROOM, ClusterDiskSpace.class);
             this.waiters = parameters.getNonNull(WAITERS, RemoteWaiters.class);
             this.measures = parameters.getNonNull(MEASURES, PeerTrafficMeter.class);
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            return super.newRaftServerRpc(EntryGate.before(server, room.own(), room::waits));
+            return super.newRaftServerRpc(DiskSpaceInterceptor.before(server, room.own(), room::waits));
         }
 
         @Override
         public LogAppender newLogAppender(
                 RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-            return new CommitNotifier(server, state, follower, waiters, measures);
+            return new CommitNotifyingAppender(server, state, follower, waiters, measures);
         }
     }
 
     static Parameters parameters(
-            RatisSettings.Transport transport,
+            RatisSettings.TransportSettings transport,
             PeerService service,
-            DiskRoom room,
+            ClusterDiskSpace room,
             RemoteWaiters waiters,
             PeerTrafficMeter measures) {
         var parameters = new Parameters();
-        parameters.put(ROOM, room, DiskRoom.class);
+        parameters.put(ROOM, room, ClusterDiskSpace.class);
         parameters.put(WAITERS, waiters, RemoteWaiters.class);
         parameters.put(MEASURES, measures, PeerTrafficMeter.class);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, types) ->
                         builder.addService(service.definition())
-                                .callExecutor(new InlineCalls())
+                                .callExecutor(new InlineExecutorSupplier())
                                 .addStreamTracerFactory(measures.ofCallsToUs()));
         var tls = transport.tls();
         if (tls != null) {
@@ -127,7 +127,7 @@ final class PeerTransport {
             probe.setReuseAddress(true);
             probe.bind(listen);
         } catch (IOException e) {
-            throw new PeerPortTakenException(listen, e);
+            throw new PeerPortInUseException(listen, e);
         }
     }
 }

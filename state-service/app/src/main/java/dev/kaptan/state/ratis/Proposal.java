@@ -1,6 +1,6 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.LogException;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +22,10 @@ record Proposal<R>(
         RaftPeerId leader,
         long term,
         Deadline deadline,
-        CompletableFuture<@Nullable Answer<R>> answer) {
+        CompletableFuture<@Nullable ApplyResult<R>> answer) {
 
     /** {@code value} is null for the log's own entries. */
-    record Answer<R>(@Nullable R value) {}
+    record ApplyResult<R>(@Nullable R value) {}
 
     Proposal(long callId, RaftPeerId leader, long term, Deadline deadline) {
         this(callId, leader, term, deadline, new CompletableFuture<>());
@@ -35,12 +35,12 @@ record Proposal<R>(
         answer.complete(null);
     }
 
-    void fail(LogException failure) {
+    void fail(ReplicatedLogException failure) {
         answer.completeExceptionally(failure);
     }
 
     /** Its leader is gone, and a later one's entries have come without it. */
     void lost() {
-        fail(LogException.leaderLost());
+        fail(ReplicatedLogException.leaderLost());
     }
 }

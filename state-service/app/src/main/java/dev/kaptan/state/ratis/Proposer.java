@@ -1,7 +1,7 @@
 package dev.kaptan.state.ratis;
 
 import dev.kaptan.service.concurrent.Futures;
-import dev.kaptan.state.log.LogException;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
@@ -17,22 +17,22 @@ import java.util.concurrent.Executor;
  */
 final class Proposer<R> {
 
-    private final Raft raft;
-    private final RaftCalls calls;
+    private final RaftGroupView raft;
+    private final LocalRatisClient calls;
     private final LeaderClient link;
-    private final Proposals<R> proposals;
-    private final MachineAdapter<R> adapter;
+    private final PendingProposals<R> proposals;
+    private final RatisStateMachineAdapter<R> adapter;
     private final Executor executor;
 
     /**
      * @param executor for what has to wait
      */
     Proposer(
-            Raft raft,
-            RaftCalls calls,
+            RaftGroupView raft,
+            LocalRatisClient calls,
             LeaderClient link,
-            Proposals<R> proposals,
-            MachineAdapter<R> adapter,
+            PendingProposals<R> proposals,
+            RatisStateMachineAdapter<R> adapter,
             Executor executor) {
         this.raft = raft;
         this.calls = calls;
@@ -43,12 +43,12 @@ final class Proposer<R> {
     }
 
     /** Blocks; null where that leader has not taken it, so that it may be proposed again. */
-    Proposal.@Nullable Answer<R> append(byte[] entry, RaftPeerId leader, Deadline deadline) {
+    Proposal.@Nullable ApplyResult<R> append(byte[] entry, RaftPeerId leader, Deadline deadline) {
         return deadline.await(submit(entry, leader, deadline));
     }
 
     /** Ends with null where that leader has not taken it, so that it may be proposed again. */
-    CompletableFuture<Proposal.@Nullable Answer<R>> submit(
+    CompletableFuture<Proposal.@Nullable ApplyResult<R>> submit(
             byte[] entry, RaftPeerId leader, Deadline deadline) {
         var proposal = proposals.open(leader, raft.term(), deadline);
         handTo(leader, proposal, entry, deadline)
@@ -63,9 +63,9 @@ final class Proposer<R> {
     }
 
     /** What the leader answered instead of taking it. */
-    private static LogException refusal(Throwable failure) {
+    private static ReplicatedLogException refusal(Throwable failure) {
         var cause = Futures.cause(failure);
-        return cause instanceof LogException ours ? ours : LogException.timeout(cause);
+        return cause instanceof ReplicatedLogException ours ? ours : ReplicatedLogException.timeout(cause);
     }
 
     private void follow(Proposal<R> proposal, AppendOutcome outcome) {
@@ -74,28 +74,28 @@ final class Proposer<R> {
             case COMMITTED -> {}
             case NOT_APPENDED -> proposal.notTaken();
             case OPEN -> executor.execute(() -> followOpen(proposal));
-            case STOPPED -> proposal.fail(LogException.stopped(new IOException("it is closing")));
+            case STOPPED -> proposal.fail(ReplicatedLogException.stopped(new IOException("it is closing")));
         }
     }
 
     private CompletableFuture<AppendOutcome> handTo(
             RaftPeerId leader, Proposal<R> proposal, byte[] entry, Deadline deadline) {
         if (leader.equals(raft.self())) {
-            return calls.append(new Entry(entry), proposals.proposer(), proposal.callId());
+            return calls.append(new ProposedEntry(entry), proposals.proposer(), proposal.callId());
         }
-        var content = PeerHandler.proposal(proposals.proposer(), proposal.callId(), entry);
+        var content = PeerCallHandler.proposal(proposals.proposer(), proposal.callId(), entry);
         return link.call(
                         leader, PeerCall.PROPOSE, content, Duration.ofMillis(deadline.millisLeft()))
                 .handle(Proposer::outcome);
     }
 
     private static AppendOutcome outcome(byte @Nullable [] answer, @Nullable Throwable failure) {
-        if (failure instanceof LogException) {
+        if (failure instanceof ReplicatedLogException) {
             return AppendOutcome.NOT_APPENDED;
         }
         return answer == null
                 ? AppendOutcome.OPEN
-                : AppendOutcome.values()[PeerAnswer.read(answer).tag()];
+                : AppendOutcome.values()[PeerResponseCodec.read(answer).tag()];
     }
 
     /** Whether it comes shows at the latest with the first entry of a later leader. */
@@ -105,10 +105,10 @@ final class Proposer<R> {
                 if (adapter.appliedTerm() > proposal.term()) {
                     proposal.lost();
                 } else {
-                    proposal.deadline().pauseOr(LogException.timeout(null));
+                    proposal.deadline().pauseOr(ReplicatedLogException.timeout(null));
                 }
             }
-        } catch (LogException e) {
+        } catch (ReplicatedLogException e) {
             proposal.fail(e);
         }
     }

@@ -2,7 +2,7 @@ package dev.kaptan.state.ratis;
 
 import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.codec.BytesWriter;
-import dev.kaptan.state.codec.Disk;
+import dev.kaptan.state.codec.Fsync;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,11 +48,11 @@ final class RaftMetadataBackup implements AutoCloseable {
     private final Path metadata;
     private final Path configuration;
     private final Path file;
-    private @Nullable Note last;
+    private @Nullable BackupRecord last;
     private @Nullable FileChannel channel;
 
     /** What was so at one moment. */
-    private record Note(long sequence, long applied, byte[] metadata, byte[] configuration) {}
+    private record BackupRecord(long sequence, long applied, byte[] metadata, byte[] configuration) {}
 
     /**
      * @param group the directory of the Raft group, which need not exist yet
@@ -104,7 +104,7 @@ final class RaftMetadataBackup implements AutoCloseable {
                 return;
             }
             var note =
-                    new Note(
+                    new BackupRecord(
                             before == null ? 0 : before.sequence() + 1,
                             Math.max(applied, before == null ? -1 : before.applied()),
                             whole(metadata, before == null ? null : before.metadata()),
@@ -131,7 +131,7 @@ final class RaftMetadataBackup implements AutoCloseable {
         }
     }
 
-    private void write(Note note, boolean sync) throws IOException {
+    private void write(BackupRecord note, boolean sync) throws IOException {
         var slot = encode(note);
         if (slot.remaining() > SLOT_BYTES) {
             throw new IOException("the members do not fit");
@@ -162,7 +162,7 @@ final class RaftMetadataBackup implements AutoCloseable {
         return opened;
     }
 
-    private static ByteBuffer encode(Note note) {
+    private static ByteBuffer encode(BackupRecord note) {
         var out = new BytesWriter(256);
         out.number(note.sequence());
         out.number(note.applied());
@@ -174,7 +174,7 @@ final class RaftMetadataBackup implements AutoCloseable {
         return slot.putInt(checksum(slot.array(), 0, slot.position())).flip();
     }
 
-    private static @Nullable Note newest(byte[] slots) {
+    private static @Nullable BackupRecord newest(byte[] slots) {
         var one = decode(slots, 0);
         var other = decode(slots, SLOT_BYTES);
         if (one == null || other == null) {
@@ -183,7 +183,7 @@ final class RaftMetadataBackup implements AutoCloseable {
         return one.sequence() > other.sequence() ? one : other;
     }
 
-    private static @Nullable Note decode(byte[] slots, int begin) {
+    private static @Nullable BackupRecord decode(byte[] slots, int begin) {
         int payload = begin + MAGIC.length + Integer.BYTES;
         if (slots.length < begin + FRAME_BYTES
                 || !Arrays.equals(slots, begin, begin + MAGIC.length, MAGIC, 0, MAGIC.length)) {
@@ -199,7 +199,7 @@ final class RaftMetadataBackup implements AutoCloseable {
             return null;
         }
         var in = new BytesReader(Arrays.copyOfRange(slots, payload, end));
-        return new Note(in.number(), in.number(), in.bytes(), in.bytes());
+        return new BackupRecord(in.number(), in.number(), in.bytes(), in.bytes());
     }
 
     private static int checksum(byte[] bytes, int offset, int length) {
@@ -226,9 +226,9 @@ final class RaftMetadataBackup implements AutoCloseable {
         }
         var unfinished = file.resolveSibling(file.getFileName() + ".new");
         Files.write(unfinished, content);
-        Disk.sync(unfinished);
+        Fsync.sync(unfinished);
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        Disk.sync(file.resolveSibling("."));
+        Fsync.sync(file.resolveSibling("."));
     }
 
     private static long term(byte[] metadata) throws IOException {

@@ -1,13 +1,13 @@
 package dev.kaptan.state.ratis;
 
 import dev.kaptan.service.concurrent.CoalescedCall;
-import dev.kaptan.state.log.LogException;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.Membership;
 import dev.kaptan.state.log.MembershipException;
 import dev.kaptan.state.log.PeerTraffic;
 import dev.kaptan.state.log.ReplicatedLog;
-import dev.kaptan.state.log.ReplicatedMachine;
+import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.state.log.ReplicatedStateMachine;
 
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -37,31 +37,31 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private static final long EXPIRY_MILLIS = 500;
 
     private final RatisSettings settings;
-    private final Identity identity;
+    private final ClusterIdentity identity;
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-    private final Proposals<R> proposals =
-            new Proposals<>(
+    private final PendingProposals<R> proposals =
+            new PendingProposals<>(
                     CompletableFuture.delayedExecutor(
                             EXPIRY_MILLIS, TimeUnit.MILLISECONDS, executor));
-    private final MachineAdapter<R> adapter;
+    private final RatisStateMachineAdapter<R> adapter;
     private final SnapshotTrigger snapshots;
-    private final FreeSpace space;
-    private final DiskRoom room;
+    private final DiskSpaceGuard space;
+    private final ClusterDiskSpace room;
     private final RaftMetadataBackup metadataBackup;
     private final PeerTrafficMeter measures = new PeerTrafficMeter();
     private final PeerClient peers;
     private final RaftServer server;
-    private final RaftCalls calls;
-    private final Raft raft;
-    private final PeerAddresses addresses;
+    private final LocalRatisClient calls;
+    private final RaftGroupView raft;
+    private final PeerAddressUpdater addresses;
     private final RemoteWaiters waiters = new RemoteWaiters();
-    private final Barrier barrier;
+    private final ReadBarrier barrier;
     private final LeaderClient link;
     private final Proposer<R> proposer;
     private final RetryingAppender<R> appender;
-    private final MemberChanges changes;
+    private final MembershipCoordinator changes;
     private final RatisMembership membership;
-    private final LogThreads threads = new LogThreads();
+    private final RatisThreadGroup threads = new RatisThreadGroup();
     private volatile boolean closed;
 
     /**
@@ -71,19 +71,19 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
      * @param progress receives a message every few seconds while a single member replays its log
      * @throws IOException if the directory cannot be used or is damaged, or the peers refuse
      */
-    public RatisLog(RatisSettings settings, ReplicatedMachine<R> machine, Consumer<String> progress)
+    public RatisLog(RatisSettings settings, ReplicatedStateMachine<R> machine, Consumer<String> progress)
             throws IOException {
         this.settings = settings;
-        this.identity = new Identity(settings.clusterToken());
+        this.identity = new ClusterIdentity(settings.clusterToken());
         var group = identity.group();
         var service = new PeerService(group, executor);
         var transport = settings.transport();
         if (transport != null) {
             PeerTransport.requireFree(transport.listen());
         }
-        var users = new RosterMachine<>(machine);
+        var users = new RosterStateMachine<>(machine);
         this.space =
-                new FreeSpace(settings.directory(), settings.segmentBytes(), FreeSpace::usable);
+                new DiskSpaceGuard(settings.directory(), settings.segmentBytes(), DiskSpaceGuard::usable);
         this.snapshots =
                 new SnapshotTrigger(
                         users,
@@ -93,23 +93,23 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         this.metadataBackup =
                 new RaftMetadataBackup(settings.directory().resolve(group.getUuid().toString()));
         this.adapter =
-                new MachineAdapter<>(
-                        users, proposals, snapshots, this::purge, metadataBackup, new Events());
+                new RatisStateMachineAdapter<>(
+                        users, proposals, snapshots, this::purge, metadataBackup, new GroupEventHandler());
         this.peers = new PeerClient(group, PeerTransport.clientTls(settings), measures);
-        this.room = new DiskRoom(space, peers);
+        this.room = new ClusterDiskSpace(space, peers);
         this.server = threads.with(() -> build(service));
-        this.calls = new RaftCalls(server, group);
+        this.calls = new LocalRatisClient(server, group);
         try {
             threads.with(() -> {
                 server.start();
                 return server;
             });
-            this.raft = new Raft(server.getDivision(group));
+            this.raft = new RaftGroupView(server.getDivision(group));
             room.among(raft);
-            this.addresses = new PeerAddresses(server);
+            this.addresses = new PeerAddressUpdater(server);
             // Includes uncommitted changes: a member that has just moved can only be found there.
             addresses.follow(raft.reached());
-            var handler = new PeerHandler(new Parts());
+            var handler = new PeerCallHandler(new PeerHandlerDependencies());
             this.link = new LeaderClient(raft, peers, handler);
             this.proposer = new Proposer<>(raft, calls, link, proposals, adapter, executor);
             this.appender =
@@ -121,10 +121,10 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
                             executor,
                             settings.requestTimeout());
             this.barrier =
-                    new Barrier(
+                    new ReadBarrier(
                             raft, peers, link, adapter.progress(), executor, this::requireWorking);
             this.changes =
-                    new MemberChanges(
+                    new MembershipCoordinator(
                             raft,
                             calls,
                             this::members,
@@ -149,8 +149,8 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
         executor.execute(this::attend);
         if (transport != null) {
-            executor.execute(new Prober(raft, peers, identity, measures)::run);
-            executor.execute(new PeerHosts(raft, peers, addresses, executor)::run);
+            executor.execute(new PeerProber(raft, peers, identity, measures)::run);
+            executor.execute(new PeerDnsWatcher(raft, peers, addresses, executor)::run);
         }
     }
 
@@ -194,7 +194,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         try {
             written.join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof LogException ours ? ours : e;
+            throw e.getCause() instanceof ReplicatedLogException ours ? ours : e;
         }
     }
 
@@ -268,7 +268,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
             adapter.note(true);
             metadataBackup.close();
         } catch (IOException e) {
-            throw LogException.stopped(e);
+            throw ReplicatedLogException.stopped(e);
         } finally {
             peers.close();
             executor.shutdownNow();
@@ -278,14 +278,14 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
 
     private RaftServer build(PeerService service) throws IOException {
         try {
-            var start = new Bootstrap(settings, identity, peers).start();
+            var start = new MemberBootstrap(settings, identity, peers).start();
             metadataBackup.mend();
             space.begin();
             var transport = settings.transport();
             return RaftServer.newBuilder()
                     .setServerId(start.self())
                     .setGroup(start.group())
-                    .setProperties(Properties.of(settings))
+                    .setProperties(RaftPropertiesFactory.of(settings))
                     .setParameters(
                             transport == null
                                     ? new Parameters()
@@ -308,7 +308,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
         try {
             changes.handOver(raft.voters());
-        } catch (MembershipException | LogException e) {
+        } catch (MembershipException | ReplicatedLogException e) {
             LOG.debug("leadership was not handed over", e);
         }
     }
@@ -343,10 +343,10 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private void requireWorking() {
         var failure = adapter.failure();
         if (failure != null) {
-            throw LogException.stopped(failure);
+            throw ReplicatedLogException.stopped(failure);
         }
         if (closed || !raft.runs()) {
-            throw LogException.stopped(new IOException("it is closed"));
+            throw ReplicatedLogException.stopped(new IOException("it is closed"));
         }
     }
 
@@ -379,7 +379,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
             return;
         }
         try {
-            new StaleLeaderUrl(raft, peers, changes, settings.own().address()).handOver();
+            new StaleUrlLeaderTransfer(raft, peers, changes, settings.own().address()).handOver();
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         }
@@ -387,7 +387,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
 
     private void awaitLeader(Consumer<String> progress) throws IOException {
         if (alone()) {
-            new LogReplay(
+            new LogReplayMonitor(
                             adapter.progress()::index,
                             raft.lastIndex(),
                             this::works,
@@ -414,7 +414,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
     }
 
-    private final class Events implements GroupEvents {
+    private final class GroupEventHandler implements RaftGroupListener {
 
         @Override
         public void elected() {
@@ -437,8 +437,10 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
     }
 
-    /** What {@link PeerHandler} answers from; it is asked nothing before all of it is there. */
-    private final class Parts implements PeerHandler.Parts {
+    /**
+     * What {@link PeerCallHandler} answers from; it is asked nothing before all of it is there.
+     */
+    private final class PeerHandlerDependencies implements PeerCallHandler.Dependencies {
 
         @Override
         public boolean works() {
@@ -446,17 +448,17 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
 
         @Override
-        public Raft raft() {
+        public RaftGroupView raft() {
             return raft;
         }
 
         @Override
-        public RaftCalls calls() {
+        public LocalRatisClient calls() {
             return calls;
         }
 
         @Override
-        public DiskRoom room() {
+        public ClusterDiskSpace room() {
             return room;
         }
 
@@ -481,7 +483,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
 
         @Override
-        public MemberChanges changes() {
+        public MembershipCoordinator changes() {
             return changes;
         }
 

@@ -2,11 +2,11 @@ package dev.kaptan.state.ratis;
 
 import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.codec.BytesWriter;
-import dev.kaptan.state.log.LogException;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.Membership;
 import dev.kaptan.state.log.MembershipException;
 import dev.kaptan.state.log.MembershipException.Reason;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,8 +31,8 @@ final class RatisMembership implements Membership {
     private static final Duration CATCHING_UP = Duration.ofSeconds(2);
 
     private final LeaderClient link;
-    private final MemberChanges changes;
-    private final Raft raft;
+    private final MembershipCoordinator changes;
+    private final RaftGroupView raft;
     private final Supplier<MemberList> members;
     private final Consumer<Deadline> barrier;
     private final Duration patience;
@@ -42,8 +42,8 @@ final class RatisMembership implements Membership {
      */
     RatisMembership(
             LeaderClient link,
-            MemberChanges changes,
-            Raft raft,
+            MembershipCoordinator changes,
+            RaftGroupView raft,
             Supplier<MemberList> members,
             Consumer<Deadline> barrier,
             Duration patience) {
@@ -122,7 +122,7 @@ final class RatisMembership implements Membership {
     private void catchUp() {
         try {
             barrier.accept(Deadline.in(CATCHING_UP));
-        } catch (LogException e) {
+        } catch (ReplicatedLogException e) {
             LOG.debug("the members were changed, of which this one does not know yet", e);
         }
     }

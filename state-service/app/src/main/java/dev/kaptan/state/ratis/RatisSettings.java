@@ -30,7 +30,7 @@ public record RatisSettings(
         long snapshotBytes,
         Duration requestTimeout,
         List<String> clientUrls,
-        @Nullable Transport transport,
+        @Nullable TransportSettings transport,
         boolean joins) {
 
     public RatisSettings {
@@ -88,7 +88,7 @@ public record RatisSettings(
      *
      * @param tls null for plain text
      */
-    public record Transport(InetSocketAddress listen, @Nullable PeerTls tls) {}
+    public record TransportSettings(InetSocketAddress listen, @Nullable PeerTls tls) {}
 
     /** PEM files: our certificate for both directions, its key, and the CA of all peers. */
     public record PeerTls(Path certificate, Path key, Path ca) {}

@@ -1,6 +1,6 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.LogException;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -25,25 +25,27 @@ final class ReadIndex {
     /** How long each of the others may take to answer. */
     static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    private final Raft raft;
+    private final RaftGroupView raft;
     private final PeerClient peers;
 
-    ReadIndex(Raft raft, PeerClient peers) {
+    ReadIndex(RaftGroupView raft, PeerClient peers) {
         this.raft = raft;
         this.peers = peers;
     }
 
-    /** Fails with {@link LogException}, or throws it, where no majority confirms it. */
+    /**
+     * Fails with {@link ReplicatedLogException}, or throws it, where no majority confirms it.
+     */
     CompletableFuture<Long> confirmed() {
         long term = raft.term();
         if (!raft.leads()) {
-            throw LogException.noLeader(null);
+            throw ReplicatedLogException.noLeader(null);
         }
         long index = raft.committed();
         return majorityIn(term)
                 .thenApply(_ -> {
                     if (!raft.leads() || raft.term() != term) {
-                        throw LogException.noLeader(null);
+                        throw ReplicatedLogException.noLeader(null);
                     }
                     return index;
                 });
@@ -59,14 +61,14 @@ final class ReadIndex {
         var others = raft.otherVoters();
         if (others.isEmpty()) {
             // The members have changed between the two looks at them.
-            return CompletableFuture.failedFuture(LogException.timeout(null));
+            return CompletableFuture.failedFuture(ReplicatedLogException.timeout(null));
         }
         var silent = new AtomicInteger(others.size());
         for (var peer : others) {
             ask(peer, term, agreed, majority)
                     .whenComplete((answer, failure) -> {
                         if (silent.decrementAndGet() == 0) {
-                            majority.completeExceptionally(LogException.timeout(failure));
+                            majority.completeExceptionally(ReplicatedLogException.timeout(failure));
                         }
                     });
         }

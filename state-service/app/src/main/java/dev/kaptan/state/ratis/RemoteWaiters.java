@@ -16,13 +16,13 @@ final class RemoteWaiters {
 
     private final AtomicInteger proposals = new AtomicInteger();
     private final AtomicLong wanted = new AtomicLong(-1);
-    private final List<CommitNotifier> tellers = new CopyOnWriteArrayList<>();
+    private final List<CommitNotifyingAppender> tellers = new CopyOnWriteArrayList<>();
 
-    void add(CommitNotifier teller) {
+    void add(CommitNotifyingAppender teller) {
         tellers.add(teller);
     }
 
-    void remove(CommitNotifier teller) {
+    void remove(CommitNotifyingAppender teller) {
         tellers.remove(teller);
     }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.LogException;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -9,21 +9,21 @@ import java.util.concurrent.Executor;
 /** Appends entries through the current leader and retries until the deadline. */
 final class RetryingAppender<R> {
 
-    private final Raft raft;
+    private final RaftGroupView raft;
     private final Proposer<R> proposer;
-    private final DiskRoom room;
+    private final ClusterDiskSpace room;
     private final Runnable requireWorking;
     private final Executor executor;
     private final Duration patience;
 
     /**
-     * @param requireWorking throws {@link LogException} where this member's log has stopped
+     * @param requireWorking throws {@link ReplicatedLogException} where this member's log has stopped
      * @param executor for what has to wait
      */
     RetryingAppender(
-            Raft raft,
+            RaftGroupView raft,
             Proposer<R> proposer,
-            DiskRoom room,
+            ClusterDiskSpace room,
             Runnable requireWorking,
             Executor executor,
             Duration patience) {
@@ -62,11 +62,11 @@ final class RetryingAppender<R> {
     }
 
     /** The same, whether or not there is room. */
-    Proposal.Answer<R> appendHere(byte[] entry) {
+    Proposal.ApplyResult<R> appendHere(byte[] entry) {
         var answer =
                 raft.leads() ? proposer.append(entry, raft.self(), Deadline.in(patience)) : null;
         if (answer == null) {
-            throw LogException.noLeader(null);
+            throw ReplicatedLogException.noLeader(null);
         }
         return answer;
     }
@@ -96,11 +96,11 @@ final class RetryingAppender<R> {
                     return value(answer);
                 }
             }
-            deadline.pauseOr(LogException.noLeader(null));
+            deadline.pauseOr(ReplicatedLogException.noLeader(null));
         }
     }
 
-    private R value(Proposal.Answer<R> answer) {
+    private R value(Proposal.ApplyResult<R> answer) {
         R value = answer.value();
         if (value == null) {
             throw new IllegalStateException("the log's own entry in the place of a user's");

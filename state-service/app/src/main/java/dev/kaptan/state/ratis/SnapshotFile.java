@@ -1,7 +1,7 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.ReplicatedMachine;
-import dev.kaptan.state.log.ReplicatedMachine.Frozen;
+import dev.kaptan.state.log.ReplicatedStateMachine;
+import dev.kaptan.state.log.ReplicatedStateMachine.FrozenState;
 
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -42,7 +42,7 @@ final class SnapshotFile {
 
     private SnapshotFile() {}
 
-    static MD5Hash write(Path file, TermIndex covered, Frozen frozen) throws IOException {
+    static MD5Hash write(Path file, TermIndex covered, FrozenState frozen) throws IOException {
         var digest = MD5FileUtil.newMD5();
         try (var out = new FileOutputStream(file.toFile())) {
             var buffered = new BufferedOutputStream(new DigestOutputStream(out, digest), BUFFER);
@@ -63,7 +63,7 @@ final class SnapshotFile {
      * Hands the state to the machine; throws what names the file if it is not as it was written.
      * The digest, which else only Ratis asks for, is computed beside that: it takes as long.
      */
-    static MD5Hash read(Path file, TermIndex covered, ReplicatedMachine<?> machine)
+    static MD5Hash read(Path file, TermIndex covered, ReplicatedStateMachine<?> machine)
             throws IOException {
         var digest = CompletableFuture.supplyAsync(() -> digest(file));
         try (var in = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
@@ -78,7 +78,7 @@ final class SnapshotFile {
             return digest.join();
         } catch (IOException | RuntimeException e) {
             throw new IOException(
-                    DamagedFile.of(file, String.valueOf(e.getMessage())).getMessage(), e);
+                    CorruptFileError.of(file, String.valueOf(e.getMessage())).getMessage(), e);
         }
     }
 
@@ -99,7 +99,7 @@ final class SnapshotFile {
         }
     }
 
-    private static void readFramed(InputStream in, TermIndex covered, ReplicatedMachine<?> machine)
+    private static void readFramed(InputStream in, TermIndex covered, ReplicatedStateMachine<?> machine)
             throws IOException {
         var checked = new CheckedInputStream(in, new CRC32C());
         checked.getChecksum().update(MAGIC);

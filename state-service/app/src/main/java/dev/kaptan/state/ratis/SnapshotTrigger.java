@@ -1,8 +1,8 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.LogException;
-import dev.kaptan.state.log.ReplicatedMachine;
-import dev.kaptan.state.log.ReplicatedMachine.Frozen;
+import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.state.log.ReplicatedStateMachine;
+import dev.kaptan.state.log.ReplicatedStateMachine.FrozenState;
 
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
  * dominate the writing. The state is frozen on the applying thread, which costs nothing, and
  * written on a thread of its own.
  */
-final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoCloseable {
+final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTrigger.class);
 
@@ -33,13 +33,13 @@ final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoClose
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** What remains to be done once a snapshot is written: drop the entries before it. */
-    interface Purge {
+    interface LogPurger {
         void run() throws IOException;
     }
 
-    private final ReplicatedMachine<?> machine;
+    private final ReplicatedStateMachine<?> machine;
     private final SnapshotPolicy policy;
-    private final FreeSpace space;
+    private final DiskSpaceGuard space;
     private final LongSupplier nanoClock;
     private final ExecutorService appender =
             Executors.newSingleThreadExecutor(
@@ -61,9 +61,9 @@ final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoClose
     private volatile boolean failed;
 
     SnapshotTrigger(
-            ReplicatedMachine<?> machine,
+            ReplicatedStateMachine<?> machine,
             SnapshotPolicy policy,
-            FreeSpace space,
+            DiskSpaceGuard space,
             LongSupplier nanoClock) {
         this.machine = machine;
         this.policy = policy;
@@ -73,8 +73,7 @@ final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoClose
     }
 
     /**
-     * Makes the next entry that is applied take a snapshot; completes when that is written, or with
-     * the {@link LogException} that says why it is not.
+     * Makes the next entry that is applied take a snapshot; completes when that is written, or with the {@link ReplicatedLogException} that says why it is not.
      */
     CompletableFuture<Void> demand() {
         var written = new CompletableFuture<Void>();
@@ -88,7 +87,7 @@ final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoClose
     }
 
     @Override
-    public void applied(TermIndex position, int entryBytes, Snapshots snapshots, Purge purge) {
+    public void applied(TermIndex position, int entryBytes, SnapshotDirectory snapshots, LogPurger purge) {
         bytes += entryBytes;
         // Skips empty entries, which Raft and this log write by themselves: a member without writes
         // takes no snapshots.
@@ -106,7 +105,7 @@ final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoClose
             appender.execute(() -> write(frozen, position, snapshots, purge, demand));
         } catch (RejectedExecutionException closing) {
             LOG.debug("no snapshot any more, for the log is closing");
-            answer(demand, LogException.stopped(closing));
+            answer(demand, ReplicatedLogException.stopped(closing));
         }
     }
 
@@ -127,10 +126,10 @@ final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoClose
     }
 
     private void write(
-            Frozen frozen,
+            FrozenState frozen,
             TermIndex covered,
-            Snapshots snapshots,
-            Purge purge,
+            SnapshotDirectory snapshots,
+            LogPurger purge,
             @Nullable CompletableFuture<Void> demand) {
         var failure = tryToWrite(frozen, covered, snapshots, purge);
         if (failure != null) {
@@ -143,26 +142,26 @@ final class SnapshotTrigger implements MachineAdapter.AppliedListener, AutoClose
     }
 
     /** Catches everything, so that the caller gets an answer and the next snapshot is taken. */
-    private @Nullable LogException tryToWrite(
-            Frozen frozen, TermIndex covered, Snapshots snapshots, Purge purge) {
+    private @Nullable ReplicatedLogException tryToWrite(
+            FrozenState frozen, TermIndex covered, SnapshotDirectory snapshots, LogPurger purge) {
         try {
             if (!space.allows(lastSize)) {
-                return LogException.noSpace();
+                return ReplicatedLogException.noSpace();
             }
             lastSize = snapshots.write(frozen, covered);
         } catch (IOException | RuntimeException | Error e) {
-            return LogException.notWritten(e);
+            return ReplicatedLogException.notWritten(e);
         }
         try {
             purge.run();
             return null;
         } catch (IOException | RuntimeException | Error e) {
-            return LogException.notPurged(e);
+            return ReplicatedLogException.notPurged(e);
         }
     }
 
     private static void answer(
-            @Nullable CompletableFuture<Void> demand, @Nullable LogException failure) {
+            @Nullable CompletableFuture<Void> demand, @Nullable ReplicatedLogException failure) {
         if (demand == null) {
             return;
         }

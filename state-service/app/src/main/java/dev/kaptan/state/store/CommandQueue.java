@@ -1,9 +1,9 @@
 package dev.kaptan.state.store;
 
 import dev.kaptan.service.concurrent.Futures;
-import dev.kaptan.state.log.LogException;
 import dev.kaptan.state.log.ReplicatedLog;
-import dev.kaptan.state.mvcc.Command;
+import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.state.mvcc.StoreCommand;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -38,13 +38,13 @@ final class CommandQueue {
      */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(7);
 
-    private record Waiting(byte[] command, long since, CompletableFuture<Outcome> outcome) {}
+    private record PendingCommand(byte[] command, long since, CompletableFuture<CommandOutcome> outcome) {}
 
-    private final Function<byte[], CompletableFuture<List<Outcome>>> log;
+    private final Function<byte[], CompletableFuture<List<CommandOutcome>>> log;
     private final Executor executor;
-    private final Activity activity;
+    private final CommandStats activity;
     private final LongSupplier nanoClock;
-    private final ConcurrentLinkedQueue<Waiting> queue = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<PendingCommand> queue = new ConcurrentLinkedQueue<>();
     private final Semaphore slots = new Semaphore(SLOTS);
 
     /**
@@ -53,9 +53,9 @@ final class CommandQueue {
      * @param nanoClock as {@link System#nanoTime}
      */
     CommandQueue(
-            Function<byte[], CompletableFuture<List<Outcome>>> log,
+            Function<byte[], CompletableFuture<List<CommandOutcome>>> log,
             Executor executor,
-            Activity activity,
+            CommandStats activity,
             LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         this.activity = activity;
@@ -64,7 +64,7 @@ final class CommandQueue {
     }
 
     /** Blocks until the command is applied; throws what the log throws. */
-    Outcome execute(Command command) {
+    CommandOutcome execute(StoreCommand command) {
         return Futures.join(submit(command));
     }
 
@@ -72,10 +72,10 @@ final class CommandQueue {
      * Returns the outcome of an applied command; fails with the log's exception. The future may
      * complete on the applying thread: continuations must be fast.
      */
-    CompletableFuture<Outcome> submit(Command command) {
+    CompletableFuture<CommandOutcome> submit(StoreCommand command) {
         var waiting =
-                new Waiting(
-                        Batch.encode(command), nanoClock.getAsLong(), new CompletableFuture<>());
+                new PendingCommand(
+                        CommandBatchCodec.encode(command), nanoClock.getAsLong(), new CompletableFuture<>());
         queue.add(waiting);
         activity.begin();
         if (slots.tryAcquire()) {
@@ -97,7 +97,7 @@ final class CommandQueue {
     }
 
     /** The applying thread answers only a single command, and only if no other commands wait. */
-    private void carried(List<Waiting> batch, long begin, Future<List<Outcome>> ended) {
+    private void carried(List<PendingCommand> batch, long begin, Future<List<CommandOutcome>> ended) {
         if (batch.size() == 1 && queue.isEmpty()) {
             slots.release();
             carryOn();
@@ -129,15 +129,15 @@ final class CommandQueue {
         }
     }
 
-    private CompletableFuture<List<Outcome>> submit(List<Waiting> batch) {
+    private CompletableFuture<List<CommandOutcome>> submit(List<PendingCommand> batch) {
         try {
-            return log.apply(Batch.join(batch.stream().map(Waiting::command).toList()));
+            return log.apply(CommandBatchCodec.join(batch.stream().map(PendingCommand::command).toList()));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private void answer(List<Waiting> batch, long begin, Future<List<Outcome>> ended) {
+    private void answer(List<PendingCommand> batch, long begin, Future<List<CommandOutcome>> ended) {
         if (ended.state() != Future.State.SUCCESS) {
             activity.entryFailed(batch.size());
             var cause = Futures.cause(ended.exceptionNow());
@@ -152,8 +152,8 @@ final class CommandQueue {
     }
 
     /** Skips commands that have waited too long, because their clients have given up. */
-    private List<Waiting> next() {
-        var batch = new ArrayList<Waiting>();
+    private List<PendingCommand> next() {
+        var batch = new ArrayList<PendingCommand>();
         int bytes = 0;
         long now = nanoClock.getAsLong();
         while (bytes < BATCH_BYTES) {
@@ -163,7 +163,7 @@ final class CommandQueue {
             }
             if (now - waiting.since > PATIENCE_NANOS) {
                 activity.entryFailed(1);
-                waiting.outcome.completeExceptionally(LogException.timeout(null));
+                waiting.outcome.completeExceptionally(ReplicatedLogException.timeout(null));
                 continue;
             }
             batch.add(waiting);

@@ -4,9 +4,9 @@ import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.Membership;
 import dev.kaptan.state.log.PeerTraffic;
 import dev.kaptan.state.log.ReplicatedLog;
-import dev.kaptan.state.mvcc.Command;
 import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.mvcc.View;
+import dev.kaptan.state.mvcc.ReadView;
+import dev.kaptan.state.mvcc.StoreCommand;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,14 +18,14 @@ import java.util.concurrent.Executor;
  */
 public final class StateStore {
 
-    private final ReplicatedLog<List<Outcome>> log;
-    private final StoreMachine machine;
+    private final ReplicatedLog<List<CommandOutcome>> log;
+    private final StoreStateMachine machine;
     private final CommandQueue commands;
 
     /** Whether this member has applied since its start what was acknowledged before. */
     private volatile boolean caughtUp;
 
-    public StateStore(ReplicatedLog<List<Outcome>> log, StoreMachine machine, Executor executor) {
+    public StateStore(ReplicatedLog<List<CommandOutcome>> log, StoreStateMachine machine, Executor executor) {
         this.log = log;
         this.machine = machine;
         this.commands =
@@ -33,10 +33,9 @@ public final class StateStore {
     }
 
     /**
-     * Blocks until the command is applied. Throws {@link dev.kaptan.state.mvcc.Refused} if the
-     * state forbids it and {@link dev.kaptan.state.log.LogException} if the log fails.
+     * Blocks until the command is applied. Throws {@link dev.kaptan.state.mvcc.RequestRejectedException} if the state forbids it and {@link dev.kaptan.state.log.ReplicatedLogException} if the log fails.
      */
-    public Outcome.Done execute(Command command) {
+    public CommandOutcome.Succeeded execute(StoreCommand command) {
         return done(commands.execute(command));
     }
 
@@ -44,12 +43,12 @@ public final class StateStore {
      * As {@link #execute}, but returns at once. The future may complete on the thread that applies
      * commands: continuations must be fast and must not block.
      */
-    public CompletableFuture<Outcome.Done> submit(Command command) {
+    public CompletableFuture<CommandOutcome.Succeeded> submit(StoreCommand command) {
         return commands.submit(command).thenApply(StateStore::done);
     }
 
     /** As {@link #execute}, but refused by the log where this member does not lead. */
-    public Outcome.Done executeLeading(Command command) {
+    public CommandOutcome.Succeeded executeLeading(StoreCommand command) {
         return done(executeLeading(List.of(command)).getFirst());
     }
 
@@ -58,12 +57,12 @@ public final class StateStore {
      * They go to the log at once: in the queue they might wait until this member has lost
      * leadership and has it again, and knows other things.
      */
-    public List<Outcome> executeLeading(List<Command> commands) {
+    public List<CommandOutcome> executeLeading(List<StoreCommand> commands) {
         var activity = machine.activity();
         commands.forEach(each -> activity.begin());
         long begin = System.nanoTime();
         try {
-            var entry = Batch.join(commands.stream().map(Batch::encode).toList());
+            var entry = CommandBatchCodec.join(commands.stream().map(CommandBatchCodec::encode).toList());
             var outcomes = log.appendLeading(entry);
             activity.entryCommitted(System.nanoTime() - begin, commands.size());
             return outcomes;
@@ -74,14 +73,14 @@ public final class StateStore {
     }
 
     /** What every acknowledged command has led to; blocks for a quorum where there are peers. */
-    public View read() {
+    public ReadView read() {
         log.barrier();
         caughtUp = true;
         return machine.store().view();
     }
 
     /** As {@link #read}, but returns at once. Continuations must not block. */
-    public CompletableFuture<View> readLater() {
+    public CompletableFuture<ReadView> readLater() {
         return log.submitBarrier()
                 .thenApply(_ -> {
                     caughtUp = true;
@@ -94,13 +93,13 @@ public final class StateStore {
      * it started: until a majority has told it what to apply it has its last snapshot only, which
      * may be of any age, with the users and permissions of then.
      */
-    public View readSerializable() {
+    public ReadView readSerializable() {
         catchUp();
         return machine.store().view();
     }
 
     /** As {@link #readSerializable}, but returns at once. Continuations must not block. */
-    public CompletableFuture<View> readSerializableLater() {
+    public CompletableFuture<ReadView> readSerializableLater() {
         return caughtUp ? CompletableFuture.completedFuture(machine.store().view()) : readLater();
     }
 
@@ -116,7 +115,7 @@ public final class StateStore {
     }
 
     /** What this member has applied, for its own use. */
-    public View readLocally() {
+    public ReadView readLocally() {
         return machine.store().view();
     }
 
@@ -129,7 +128,7 @@ public final class StateStore {
         return log.committedIndex();
     }
 
-    public Activity activity() {
+    public CommandStats activity() {
         return machine.activity();
     }
 
@@ -155,10 +154,10 @@ public final class StateStore {
         return log.peerTraffic();
     }
 
-    private static Outcome.Done done(Outcome outcome) {
+    private static CommandOutcome.Succeeded done(CommandOutcome outcome) {
         return switch (outcome) {
-            case Outcome.Done done -> done;
-            case Outcome.Failed failed -> throw failed.cause();
+            case CommandOutcome.Succeeded done -> done;
+            case CommandOutcome.Failed failed -> throw failed.cause();
         };
     }
 }

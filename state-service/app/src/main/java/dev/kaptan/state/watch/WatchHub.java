@@ -1,9 +1,9 @@
 package dev.kaptan.state.watch;
 
-import dev.kaptan.state.mvcc.Command;
 import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.store.Outcome;
-import dev.kaptan.state.store.StoreMachine;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.store.CommandOutcome;
+import dev.kaptan.state.store.StoreStateMachine;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * <p>Invariant, under the lock: every event up to {@code published} that a watch has not read is at
  * or behind its mark.
  */
-public final class WatchHub implements StoreMachine.Listener {
+public final class WatchHub implements StoreStateMachine.ApplyListener {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final WatchIndex index = new WatchIndex();
@@ -29,8 +29,8 @@ public final class WatchHub implements StoreMachine.Listener {
     /**
      * @param signal called whenever something becomes due, on the applying thread: must not block
      */
-    public Subscriber subscribe(Runnable signal) {
-        return new Subscriber(this, signal);
+    public WatchSubscriber subscribe(Runnable signal) {
+        return new WatchSubscriber(this, signal);
     }
 
     public int watchers() {
@@ -39,11 +39,11 @@ public final class WatchHub implements StoreMachine.Listener {
 
     @Override
     public void applied(MvccStore store, long revision) {
-        locked(() -> publish(store, revision)).forEach(Subscriber::signal);
+        locked(() -> publish(store, revision)).forEach(WatchSubscriber::signal);
     }
 
     @Override
-    public void executed(Command command, Outcome outcome) {}
+    public void executed(StoreCommand command, CommandOutcome outcome) {}
 
     WatchIndex index() {
         return index;
@@ -62,8 +62,8 @@ public final class WatchHub implements StoreMachine.Listener {
         }
     }
 
-    private Set<Subscriber> publish(MvccStore store, long revision) {
-        var due = new LinkedHashSet<Subscriber>();
+    private Set<WatchSubscriber> publish(MvccStore store, long revision) {
+        var due = new LinkedHashSet<WatchSubscriber>();
         if (!index.isEmpty()) {
             if (store == seen && store.compactedRevision() <= published + 1) {
                 markConcerned(store, revision, due);
@@ -79,7 +79,7 @@ public final class WatchHub implements StoreMachine.Listener {
         return due;
     }
 
-    private void markConcerned(MvccStore store, long upTo, Set<Subscriber> due) {
+    private void markConcerned(MvccStore store, long upTo, Set<WatchSubscriber> due) {
         for (long revision = published + 1; revision <= upTo; revision++) {
             long marked = revision;
             store.events(
@@ -92,7 +92,7 @@ public final class WatchHub implements StoreMachine.Listener {
     }
 
     private static void mark(
-            Watch watch, Subscriber subscriber, long revision, Set<Subscriber> due) {
+            RangeWatch watch, WatchSubscriber subscriber, long revision, Set<WatchSubscriber> due) {
         if (subscriber.mark(watch, revision)) {
             due.add(subscriber);
         }

@@ -13,16 +13,16 @@ import java.util.function.BiConsumer;
  */
 final class WatchIndex {
 
-    private final Map<KeyRange, Map<Watch, Subscriber>> singles = new HashMap<>();
-    private final Map<KeyRange, Map<Watch, Subscriber>> ranges = new HashMap<>();
+    private final Map<KeyRange, Map<RangeWatch, WatchSubscriber>> singles = new HashMap<>();
+    private final Map<KeyRange, Map<RangeWatch, WatchSubscriber>> ranges = new HashMap<>();
 
-    void add(Watch watch, Subscriber subscriber) {
+    void add(RangeWatch watch, WatchSubscriber subscriber) {
         side(watch.range())
                 .computeIfAbsent(watch.range(), range -> new LinkedHashMap<>())
                 .put(watch, subscriber);
     }
 
-    void remove(Watch watch) {
+    void remove(RangeWatch watch) {
         side(watch.range())
                 .computeIfPresent(
                         watch.range(),
@@ -40,7 +40,7 @@ final class WatchIndex {
         return count(singles) + count(ranges);
     }
 
-    void forKey(byte[] key, BiConsumer<Watch, Subscriber> visitor) {
+    void forKey(byte[] key, BiConsumer<RangeWatch, WatchSubscriber> visitor) {
         if (!singles.isEmpty()) {
             var group = singles.get(KeyRange.single(key));
             if (group != null) {
@@ -54,16 +54,16 @@ final class WatchIndex {
         });
     }
 
-    void forAll(BiConsumer<Watch, Subscriber> visitor) {
+    void forAll(BiConsumer<RangeWatch, WatchSubscriber> visitor) {
         singles.values().forEach(group -> group.forEach(visitor));
         ranges.values().forEach(group -> group.forEach(visitor));
     }
 
-    private Map<KeyRange, Map<Watch, Subscriber>> side(KeyRange range) {
+    private Map<KeyRange, Map<RangeWatch, WatchSubscriber>> side(KeyRange range) {
         return range.isSingle() ? singles : ranges;
     }
 
-    private static int count(Map<KeyRange, Map<Watch, Subscriber>> side) {
+    private static int count(Map<KeyRange, Map<RangeWatch, WatchSubscriber>> side) {
         return side.values().stream().mapToInt(Map::size).sum();
     }
 }

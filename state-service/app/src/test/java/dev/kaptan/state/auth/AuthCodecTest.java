@@ -1,9 +1,9 @@
 package dev.kaptan.state.auth;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.codec.BytesWriter;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +12,7 @@ import java.util.List;
 class AuthCodecTest {
 
     private static final Permission PERMISSION =
-            new Permission(Permission.Access.WRITE, new byte[] {1, 2}, new byte[] {0});
+            new Permission(Permission.AccessType.WRITE, new byte[] {1, 2}, new byte[] {0});
 
     private static final List<AuthChange> EVERY_CHANGE =
             List.of(

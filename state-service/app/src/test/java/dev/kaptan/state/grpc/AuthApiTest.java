@@ -1,10 +1,5 @@
 package dev.kaptan.state.grpc;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.AuthDisableRequest;
 import dev.kaptan.etcd.api.AuthEnableRequest;
 import dev.kaptan.etcd.api.AuthGrpc;
@@ -39,7 +34,12 @@ import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.etcd.api.UnlockRequest;
 import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchRequest;
-import dev.kaptan.state.node.TestNode;
+import dev.kaptan.state.node.TestStateNode;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.google.protobuf.ByteString;
+
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -60,14 +60,14 @@ import java.nio.file.Path;
 class AuthApiTest {
 
     private Path directory;
-    private TestNode node;
+    private TestStateNode node;
     private Channel root;
     private Channel ann;
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         directory = folder;
-        node = TestNode.start(directory);
+        node = TestStateNode.start(directory);
         var auth = AuthGrpc.newBlockingStub(node.channel());
         auth.userAdd(AuthUserAddRequest.newBuilder().setName("root").setPassword("r").build());
         auth.userAdd(AuthUserAddRequest.newBuilder().setName("ann").setPassword("a").build());
@@ -258,7 +258,7 @@ class AuthApiTest {
         var before =
                 AuthGrpc.newBlockingStub(root).authStatus(AuthStatusRequest.getDefaultInstance());
         node.close();
-        node = TestNode.start(directory);
+        node = TestStateNode.start(directory);
         assertError(
                 () -> KVGrpc.newBlockingStub(node.channel()).range(range("a/1", "")),
                 Status.Code.INVALID_ARGUMENT,

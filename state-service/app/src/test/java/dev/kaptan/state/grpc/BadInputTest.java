@@ -1,15 +1,15 @@
 package dev.kaptan.state.grpc;
 
+import dev.kaptan.etcd.api.KVGrpc;
+import dev.kaptan.etcd.api.PutRequest;
+import dev.kaptan.etcd.api.WatchCreateRequest;
+import dev.kaptan.etcd.api.WatchRequest;
+import dev.kaptan.state.node.TestStateNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.protobuf.ByteString;
 
-import dev.kaptan.etcd.api.KVGrpc;
-import dev.kaptan.etcd.api.PutRequest;
-import dev.kaptan.etcd.api.WatchCreateRequest;
-import dev.kaptan.etcd.api.WatchRequest;
-import dev.kaptan.state.node.TestNode;
 
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
@@ -39,11 +39,11 @@ class BadInputTest {
 
     private static final int IDLE_WATCHES = 10_000;
 
-    private TestNode node;
+    private TestStateNode node;
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        node = TestNode.start(directory);
+        node = TestStateNode.start(directory);
     }
 
     @AfterAll
@@ -72,7 +72,7 @@ class BadInputTest {
     @Test
     void aMessageThatDoesNotParseIsRefused() {
         var put =
-                MethodDescriptor.<byte[], byte[]>newBuilder(new Raw(), new Raw())
+                MethodDescriptor.<byte[], byte[]>newBuilder(new RawBytesMarshaller(), new RawBytesMarshaller())
                         .setType(MethodDescriptor.MethodType.UNARY)
                         .setFullMethodName("etcdserverpb.KV/Put")
                         .build();
@@ -115,7 +115,7 @@ class BadInputTest {
         }
     }
 
-    private static final class Raw implements MethodDescriptor.Marshaller<byte[]> {
+    private static final class RawBytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
         @Override
         public InputStream stream(byte[] value) {
             return new ByteArrayInputStream(value);

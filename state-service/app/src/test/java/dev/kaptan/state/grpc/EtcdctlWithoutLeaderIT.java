@@ -1,9 +1,9 @@
 package dev.kaptan.state.grpc;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.state.Etcdctl;
 import dev.kaptan.state.Etcdctl.Release;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

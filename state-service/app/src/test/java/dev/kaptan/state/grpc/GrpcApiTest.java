@@ -1,16 +1,16 @@
 package dev.kaptan.state.grpc;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.HealthCheckRequest;
 import dev.kaptan.etcd.api.HealthCheckResponse;
 import dev.kaptan.etcd.api.HealthGrpc;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.PutRequest;
-import dev.kaptan.state.node.TestNode;
+import dev.kaptan.state.node.TestStateNode;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.google.protobuf.ByteString;
+
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -28,11 +28,11 @@ import java.nio.file.Path;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GrpcApiTest {
 
-    private TestNode node;
+    private TestStateNode node;
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        node = TestNode.start(directory);
+        node = TestStateNode.start(directory);
     }
 
     @AfterAll

@@ -4,7 +4,7 @@ import dev.kaptan.state.log.InMemoryLog;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.Membership;
 import dev.kaptan.state.log.ReplicatedLog;
-import dev.kaptan.state.log.ReplicatedMachine;
+import dev.kaptan.state.log.ReplicatedStateMachine;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -17,8 +17,8 @@ final class LeaderlessLog<R> implements ReplicatedLog<R> {
     private final InMemoryLog<R> log;
     private volatile boolean lost;
 
-    LeaderlessLog(ReplicatedMachine<R> machine) {
-        log = new InMemoryLog<>(machine, new InMemoryLog.Disk());
+    LeaderlessLog(ReplicatedStateMachine<R> machine) {
+        log = new InMemoryLog<>(machine, new InMemoryLog.SimulatedDisk());
     }
 
     void loseLeader() {

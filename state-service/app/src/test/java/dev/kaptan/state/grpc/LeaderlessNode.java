@@ -1,10 +1,10 @@
 package dev.kaptan.state.grpc;
 
 import dev.kaptan.state.lease.Lessor;
-import dev.kaptan.state.node.Engine;
-import dev.kaptan.state.node.Retention;
+import dev.kaptan.state.node.HistoryRetention;
 import dev.kaptan.state.node.StateNode;
-import dev.kaptan.state.store.Outcome;
+import dev.kaptan.state.node.StorageEngine;
+import dev.kaptan.state.store.CommandOutcome;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -13,22 +13,22 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A member that can report that it has no leader. */
-record LeaderlessNode(LeaderlessLog<List<Outcome>> log, StateNode node) implements AutoCloseable {
+record LeaderlessNode(LeaderlessLog<List<CommandOutcome>> log, StateNode node) implements AutoCloseable {
 
     static LeaderlessNode start() throws IOException {
-        var log = new AtomicReference<LeaderlessLog<List<Outcome>>>();
-        Engine engine =
+        var log = new AtomicReference<LeaderlessLog<List<CommandOutcome>>>();
+        StorageEngine engine =
                 machine -> {
                     var opened = new LeaderlessLog<>(machine);
                     log.set(opened);
                     var leases = new Lessor(System::nanoTime);
                     machine.listen(leases);
-                    return new Engine.Running(opened, leases, opened::close);
+                    return new StorageEngine.RunningEngine(opened, leases, opened::close);
                 };
         var grpc =
                 new GrpcSettings(
                         new InetSocketAddress("127.0.0.1", 0), null, Duration.ofMinutes(10));
-        var retention = new Retention(Duration.ofMinutes(5), 0, 64 << 20);
+        var retention = new HistoryRetention(Duration.ofMinutes(5), 0, 64 << 20);
         var node = new StateNode(engine, grpc, retention, () -> "");
         return new LeaderlessNode(log.get(), node);
     }

@@ -1,10 +1,5 @@
 package dev.kaptan.state.grpc;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.AlarmMember;
 import dev.kaptan.etcd.api.AlarmRequest;
 import dev.kaptan.etcd.api.AlarmType;
@@ -25,7 +20,12 @@ import dev.kaptan.etcd.api.ServerReflectionRequest;
 import dev.kaptan.etcd.api.ServerReflectionResponse;
 import dev.kaptan.etcd.api.ServiceResponse;
 import dev.kaptan.etcd.api.StatusRequest;
-import dev.kaptan.state.node.TestNode;
+import dev.kaptan.state.node.TestStateNode;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.google.protobuf.ByteString;
+
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -46,7 +46,7 @@ class MaintenanceApiTest {
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
 
     private Path directory;
-    private TestNode node;
+    private TestStateNode node;
     private KVGrpc.KVBlockingStub kv;
     private MaintenanceGrpc.MaintenanceBlockingStub maintenance;
 
@@ -150,7 +150,7 @@ class MaintenanceApiTest {
         var status = status();
         assertThat(status.getVersion()).isEqualTo("3.5.30");
         assertThat(status.getRaftAppliedIndex()).isPositive();
-        assertThat(status.getDbSizeQuota()).isEqualTo(TestNode.QUOTA_BYTES);
+        assertThat(status.getDbSizeQuota()).isEqualTo(TestStateNode.QUOTA_BYTES);
         assertThat(status.getLeader()).isEqualTo(status.getHeader().getMemberId());
         assertThat(status.getIsLearner()).isFalse();
     }
@@ -191,7 +191,7 @@ class MaintenanceApiTest {
     }
 
     private void open() throws Exception {
-        node = TestNode.start(directory, TestNode.QUOTA_BYTES);
+        node = TestStateNode.start(directory, TestStateNode.QUOTA_BYTES);
         kv = KVGrpc.newBlockingStub(node.channel());
         maintenance = MaintenanceGrpc.newBlockingStub(node.channel());
     }

@@ -1,8 +1,5 @@
 package dev.kaptan.state.grpc;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
@@ -14,6 +11,9 @@ import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+
 
 import java.util.SplittableRandom;
 

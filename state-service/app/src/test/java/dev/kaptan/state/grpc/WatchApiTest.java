@@ -1,9 +1,5 @@
 package dev.kaptan.state.grpc;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.Event;
 import dev.kaptan.etcd.api.KVGrpc;
@@ -11,7 +7,11 @@ import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.etcd.api.WatchResponse;
-import dev.kaptan.state.node.TestNode;
+import dev.kaptan.state.node.TestStateNode;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -28,13 +28,13 @@ import java.util.ArrayList;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WatchApiTest {
 
-    private TestNode node;
+    private TestStateNode node;
     private KVGrpc.KVBlockingStub kv;
     private WatchClient client;
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        node = TestNode.start(directory);
+        node = TestStateNode.start(directory);
         kv = KVGrpc.newBlockingStub(node.channel());
     }
 
@@ -104,7 +104,7 @@ class WatchApiTest {
         assertThat(first.getFragment()).isTrue();
         assertThat(second.getFragment()).isFalse();
         assertThat(first.getEventsCount() + second.getEventsCount()).isEqualTo(4);
-        assertThat(first.getSerializedSize()).isLessThan(Fragments.BYTES);
+        assertThat(first.getSerializedSize()).isLessThan(WatchFragmenter.BYTES);
     }
 
     @Test

@@ -1,12 +1,12 @@
 package dev.kaptan.state.grpc;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.etcd.api.Event;
 import dev.kaptan.etcd.api.WatchGrpc;
 import dev.kaptan.etcd.api.WatchProgressRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.etcd.api.WatchResponse;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import io.grpc.Channel;
 import io.grpc.stub.ClientCallStreamObserver;

@@ -1,16 +1,16 @@
 package dev.kaptan.state.http;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.AlarmRequest;
 import dev.kaptan.etcd.api.AlarmType;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.MaintenanceGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.StatusRequest;
-import dev.kaptan.state.node.TestNode;
+import dev.kaptan.state.node.TestStateNode;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ abstract class ClientPortContract {
     /** Hung up on, with or without a word. */
     private static final String REFUSAL = "(?s)|HTTP/1[.]1 400 .*";
 
-    abstract TestNode node();
+    abstract TestStateNode node();
 
     abstract String scheme();
 
@@ -69,7 +69,7 @@ abstract class ClientPortContract {
     void metricsAreServed(Version version) throws Exception {
         var response = send("GET", "/metrics", version);
         assertThat(response.statusCode()).isEqualTo(200);
-        assertThat(response.body()).isEqualTo(TestNode.METRICS);
+        assertThat(response.body()).isEqualTo(TestStateNode.METRICS);
         assertThat(response.headers().firstValue("content-type"))
                 .hasValue("text/plain; version=0.0.4; charset=utf-8");
         assertThat(response.version())
@@ -201,7 +201,7 @@ abstract class ClientPortContract {
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.body()).isEmpty();
         assertThat(response.headers().firstValueAsLong("content-length"))
-                .hasValue(TestNode.METRICS.length());
+                .hasValue(TestStateNode.METRICS.length());
     }
 
     /** On one connection: 200 handshakes at once take too long on a busy machine. */

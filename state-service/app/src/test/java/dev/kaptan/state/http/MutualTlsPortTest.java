@@ -1,9 +1,9 @@
 package dev.kaptan.state.http;
 
+import dev.kaptan.state.TestPki;
+import dev.kaptan.state.node.TestStateNode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.TestPki;
-import dev.kaptan.state.node.TestNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
 
 class MutualTlsPortTest extends ClientPortContract {
 
-    private TestNode node;
+    private TestStateNode node;
     private SSLContext client;
     private SSLContext stranger;
 
@@ -34,7 +34,7 @@ class MutualTlsPortTest extends ClientPortContract {
         var pki = new TestPki(directory);
         client = pki.asClient();
         stranger = pki.asStranger();
-        node = TestNode.start(Files.createDirectory(directory.resolve("data")), pki);
+        node = TestStateNode.start(Files.createDirectory(directory.resolve("data")), pki);
     }
 
     @AfterAll
@@ -54,7 +54,7 @@ class MutualTlsPortTest extends ClientPortContract {
     }
 
     @Override
-    TestNode node() {
+    TestStateNode node() {
         return node;
     }
 

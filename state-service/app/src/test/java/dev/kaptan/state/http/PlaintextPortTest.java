@@ -1,6 +1,6 @@
 package dev.kaptan.state.http;
 
-import dev.kaptan.state.node.TestNode;
+import dev.kaptan.state.node.TestStateNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,11 +14,11 @@ import java.nio.file.Path;
 
 class PlaintextPortTest extends ClientPortContract {
 
-    private TestNode node;
+    private TestStateNode node;
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        node = TestNode.start(directory);
+        node = TestStateNode.start(directory);
     }
 
     @AfterAll
@@ -27,7 +27,7 @@ class PlaintextPortTest extends ClientPortContract {
     }
 
     @Override
-    TestNode node() {
+    TestStateNode node() {
         return node;
     }
 

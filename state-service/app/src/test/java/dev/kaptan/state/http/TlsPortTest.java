@@ -1,12 +1,12 @@
 package dev.kaptan.state.http;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
 import dev.kaptan.etcd.api.MaintenanceGrpc;
 import dev.kaptan.etcd.api.StatusRequest;
 import dev.kaptan.state.TestPki;
-import dev.kaptan.state.node.TestNode;
+import dev.kaptan.state.node.TestStateNode;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,13 +34,13 @@ class TlsPortTest {
 
     private TestPki pki;
     private TestPki others;
-    private TestNode node;
+    private TestStateNode node;
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
         pki = new TestPki(directory);
         others = new TestPki(Files.createDirectory(directory.resolve("other-pki")));
-        node = TestNode.startAskingNobody(Files.createDirectory(directory.resolve("data")), pki);
+        node = TestStateNode.startAskingNobody(Files.createDirectory(directory.resolve("data")), pki);
     }
 
     @AfterAll
@@ -52,7 +52,7 @@ class TlsPortTest {
     @EnumSource
     void pagesAreServedBesideGrpc(HttpClient.Version version) throws Exception {
         var metrics = get("/metrics", pki.asStranger(), version);
-        assertThat(metrics.body()).isEqualTo(TestNode.METRICS);
+        assertThat(metrics.body()).isEqualTo(TestStateNode.METRICS);
         assertThat(metrics.version()).isEqualTo(version);
         assertThat(get("/health", pki.asStranger(), version).statusCode()).isEqualTo(200);
         var status =

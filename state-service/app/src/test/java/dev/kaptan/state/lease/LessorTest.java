@@ -1,10 +1,10 @@
 package dev.kaptan.state.lease;
 
+import dev.kaptan.state.mvcc.MvccStore;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.store.CommandOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.store.Outcome;
 
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class LessorTest {
 
     @Test
     void aLeaseExpiresWhenItsTimeIsOverEvenAcrossTheClocksOverflow() {
-        execute(new Command.LeaseGrant(1, 10));
+        execute(new StoreCommand.LeaseGrant(1, 10));
         pass(9);
         assertThat(lessor.expired()).isEmpty();
         pass(1);
@@ -29,7 +29,7 @@ class LessorTest {
 
     @Test
     void keepingAliveGivesTheFullTimeAgain() {
-        execute(new Command.LeaseGrant(1, 10));
+        execute(new StoreCommand.LeaseGrant(1, 10));
         pass(9);
         assertThat(lessor.keepAlive(1)).isEqualTo(10);
         pass(9);
@@ -41,20 +41,20 @@ class LessorTest {
 
     @Test
     void anExpiredLeaseIsNamedAgainUntilItIsRevoked() {
-        execute(new Command.LeaseGrant(1, 2));
+        execute(new StoreCommand.LeaseGrant(1, 2));
         pass(2);
         assertThat(lessor.expired()).containsExactly(1L);
         assertThat(lessor.expired()).isEmpty();
         pass(1);
         assertThat(lessor.expired()).containsExactly(1L);
-        execute(new Command.LeaseRevoke(1));
+        execute(new StoreCommand.LeaseRevoke(1));
         pass(5);
         assertThat(lessor.expired()).isEmpty();
     }
 
     @Test
     void aLeaseThatWasReportedExpiredCannotBeRenewed() {
-        execute(new Command.LeaseGrant(1, 2));
+        execute(new StoreCommand.LeaseGrant(1, 2));
         pass(2);
         assertThat(lessor.expired()).containsExactly(1L);
         assertThat(lessor.keepAlive(1)).isNull();
@@ -68,10 +68,10 @@ class LessorTest {
     void aFollowerForgetsRevokedLeases() {
         lessor.leading(false);
         for (long id = 1; id <= 100; id++) {
-            execute(new Command.LeaseGrant(id, 10));
-            execute(new Command.LeaseRevoke(id));
+            execute(new StoreCommand.LeaseGrant(id, 10));
+            execute(new StoreCommand.LeaseRevoke(id));
         }
-        execute(new Command.LeaseGrant(101, 10));
+        execute(new StoreCommand.LeaseGrant(101, 10));
         assertThat(lessor.expected()).isZero();
         pass(60);
         assertThat(lessor.expired()).isEmpty();
@@ -85,8 +85,8 @@ class LessorTest {
 
     @Test
     void theShorterLeaseExpiresFirst() {
-        execute(new Command.LeaseGrant(1, 30));
-        execute(new Command.LeaseGrant(2, 3));
+        execute(new StoreCommand.LeaseGrant(1, 30));
+        execute(new StoreCommand.LeaseGrant(2, 3));
         pass(3);
         assertThat(lessor.expired()).containsExactly(2L);
     }
@@ -99,7 +99,7 @@ class LessorTest {
 
     @Test
     void leasesOfASnapshotGetTheirFullTime() {
-        store.apply(new Command.LeaseGrant(4, 10));
+        store.apply(new StoreCommand.LeaseGrant(4, 10));
         lessor.applied(store, store.revision());
         pass(9);
         assertThat(lessor.expired()).isEmpty();
@@ -113,7 +113,7 @@ class LessorTest {
      */
     @Test
     void aNewLeaderEndsNoLeaseThatThePreviousOneRenewed() throws Exception {
-        execute(new Command.LeaseGrant(1, 2));
+        execute(new StoreCommand.LeaseGrant(1, 2));
         var over = new AtomicBoolean();
         var ended = new ConcurrentLinkedQueue<Long>();
         var timer =
@@ -137,8 +137,8 @@ class LessorTest {
         now += TimeUnit.SECONDS.toNanos(seconds);
     }
 
-    private void execute(Command command) {
+    private void execute(StoreCommand command) {
         lessor.applied(store, store.revision());
-        lessor.executed(command, new Outcome.Done(store.revision(), store.apply(command)));
+        lessor.executed(command, new CommandOutcome.Succeeded(store.revision(), store.apply(command)));
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class InMemoryLog<R> implements ReplicatedLog<R> {
 
     /** What outlives a restart. */
-    public static final class Disk {
+    public static final class SimulatedDisk {
         private byte @Nullable [] snapshot;
         private long snapshotIndex;
         private final List<byte[]> entries = new ArrayList<>();
@@ -25,12 +25,12 @@ public final class InMemoryLog<R> implements ReplicatedLog<R> {
             new LogStatus.Member(1, "memory", "http://localhost:2380", List.of(), false);
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final ReplicatedMachine<R> machine;
-    private final Disk disk;
+    private final ReplicatedStateMachine<R> machine;
+    private final SimulatedDisk disk;
     private volatile boolean closed;
 
     /** Brings the machine to the state that the disk describes. */
-    public InMemoryLog(ReplicatedMachine<R> machine, Disk disk) {
+    public InMemoryLog(ReplicatedStateMachine<R> machine, SimulatedDisk disk) {
         this.machine = machine;
         this.disk = disk;
         if (disk.snapshot != null) {
@@ -133,7 +133,7 @@ public final class InMemoryLog<R> implements ReplicatedLog<R> {
 
     private void requireOpen() {
         if (closed) {
-            throw LogException.stopped(new IllegalStateException("closed"));
+            throw ReplicatedLogException.stopped(new IllegalStateException("closed"));
         }
     }
 }

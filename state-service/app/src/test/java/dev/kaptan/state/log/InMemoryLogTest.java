@@ -2,10 +2,10 @@ package dev.kaptan.state.log;
 
 class InMemoryLogTest extends ReplicatedLogContract {
 
-    private final InMemoryLog.Disk disk = new InMemoryLog.Disk();
+    private final InMemoryLog.SimulatedDisk disk = new InMemoryLog.SimulatedDisk();
 
     @Override
-    protected ReplicatedLog<Integer> open(RecordingMachine machine) {
+    protected ReplicatedLog<Integer> open(RecordingStateMachine machine) {
         return new InMemoryLog<>(machine, disk);
     }
 }

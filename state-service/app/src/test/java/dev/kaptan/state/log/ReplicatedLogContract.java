@@ -1,6 +1,6 @@
 package dev.kaptan.state.log;
 
-import static dev.kaptan.state.Bytes.bytes;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -20,11 +20,11 @@ import java.util.concurrent.TimeUnit;
 /** What every {@link ReplicatedLog} owes its users. */
 public abstract class ReplicatedLogContract {
 
-    protected RecordingMachine machine = new RecordingMachine();
+    protected RecordingStateMachine machine = new RecordingStateMachine();
     protected ReplicatedLog<Integer> log;
 
     /** Opens the log over the test's disk, which is empty at first and kept between openings. */
-    protected abstract ReplicatedLog<Integer> open(RecordingMachine machine) throws IOException;
+    protected abstract ReplicatedLog<Integer> open(RecordingStateMachine machine) throws IOException;
 
     @BeforeEach
     void openFirst() throws IOException {
@@ -128,16 +128,16 @@ public abstract class ReplicatedLogContract {
     @Test
     void refusesToAppendOnceClosed() {
         log.close();
-        assertThatExceptionOfType(LogException.class)
+        assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> log.append(bytes("a")))
-                .returns(LogException.Reason.STOPPED, LogException::reason);
-        assertThatExceptionOfType(LogException.class).isThrownBy(() -> log.submit(bytes("a")));
+                .returns(ReplicatedLogException.Reason.STOPPED, ReplicatedLogException::reason);
+        assertThatExceptionOfType(ReplicatedLogException.class).isThrownBy(() -> log.submit(bytes("a")));
         assertThat(log.works()).isFalse();
     }
 
     protected final void reopen() throws IOException {
         log.close();
-        machine = new RecordingMachine();
+        machine = new RecordingStateMachine();
         log = open(machine);
         log.barrier();
     }

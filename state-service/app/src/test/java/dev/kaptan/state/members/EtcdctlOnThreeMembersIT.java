@@ -1,12 +1,12 @@
 package dev.kaptan.state.members;
 
-import static dev.kaptan.state.members.SecureMembers.await;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.state.Etcdctl;
 import dev.kaptan.state.Etcdctl.Release;
 import dev.kaptan.state.backup.BackupFile;
+import static dev.kaptan.state.members.MutualTlsCluster.await;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,13 +37,13 @@ class EtcdctlOnThreeMembersIT {
 
     private static final String ROOT = "--user=root:r";
 
-    private SecureMembers members;
+    private MutualTlsCluster members;
     private Path directory;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         directory = folder;
-        members = new SecureMembers(directory, "a", "b", "c");
+        members = new MutualTlsCluster(directory, "a", "b", "c");
         members.awaitReady(Release.V3_5);
     }
 

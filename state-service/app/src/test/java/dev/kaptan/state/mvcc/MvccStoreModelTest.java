@@ -1,11 +1,11 @@
 package dev.kaptan.state.mvcc;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.codec.BytesReader;
+import dev.kaptan.state.codec.BytesWriter;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.codec.BytesReader;
-import dev.kaptan.state.codec.BytesWriter;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +60,7 @@ class MvccStoreModelTest {
         long lease = random.nextInt(4) == 0 ? 1 + random.nextInt(5) : 0;
         var refused = model.put(key, value, lease);
         assertOutcome(
-                new Operation.Put(bytes(key), bytes(value), lease, true, false, false), refused);
+                new KvOperation.Put(bytes(key), bytes(value), lease, true, false, false), refused);
     }
 
     private void delete() {
@@ -69,7 +69,7 @@ class MvccStoreModelTest {
         var range =
                 to == null ? KeyRange.single(bytes(from)) : new KeyRange(bytes(from), bytes(to));
         long expected = model.delete(from, to == null ? from + "\0" : to);
-        var result = (Result.Delete) store.apply(encoded(new Operation.Delete(range, true)));
+        var result = (CommandResult.Delete) store.apply(encoded(new KvOperation.Delete(range, true)));
         assertThat(result.deleted()).isEqualTo(expected);
         assertThat(result.previous()).hasSize((int) expected);
     }
@@ -82,43 +82,43 @@ class MvccStoreModelTest {
         for (int i = random.nextInt(4); i > 0; i--) {
             pairs.put(key(), "t" + i);
         }
-        var puts = new ArrayList<Operation>();
+        var puts = new ArrayList<KvOperation>();
         pairs.forEach((key, value) -> puts.add(put(key, value)));
         var comparison =
-                new Comparison(
+                new TxnComparison(
                         KeyRange.single(bytes(guard)),
-                        Comparison.Relation.EQUAL,
-                        new Comparison.Operand.ModRevision(expected));
+                        TxnComparison.Relation.EQUAL,
+                        new TxnComparison.Operand.ModRevision(expected));
         boolean done = model.putAllIf(guard, expected, pairs);
         var result =
-                (Result.Txn)
+                (CommandResult.Txn)
                         store.apply(
                                 encoded(
-                                        new Operation.Txn(
+                                        new KvOperation.Txn(
                                                 List.of(comparison), puts, List.of(get(guard)))));
         assertThat(result.succeeded()).isEqualTo(done);
     }
 
     private void grant() {
         long id = 1 + random.nextInt(5);
-        assertOutcome(new Command.LeaseGrant(id, 60), model.grant(id, 60));
+        assertOutcome(new StoreCommand.LeaseGrant(id, 60), model.grant(id, 60));
     }
 
     private void revoke() {
         long id = 1 + random.nextInt(5);
-        assertOutcome(new Command.LeaseRevoke(id), model.revoke(id));
+        assertOutcome(new StoreCommand.LeaseRevoke(id), model.revoke(id));
     }
 
     private void compact() {
         long revision = random.nextLong(model.compacted(), model.revision() + 2);
-        assertOutcome(new Command.Compact(revision), model.compact(revision));
+        assertOutcome(new StoreCommand.Compact(revision), model.compact(revision));
     }
 
-    private void assertOutcome(Command command, Refused.@Nullable Reason expected) {
-        Refused.Reason actual = null;
+    private void assertOutcome(StoreCommand command, RequestRejectedException.@Nullable Reason expected) {
+        RequestRejectedException.Reason actual = null;
         try {
             store.apply(encoded(command));
-        } catch (Refused refused) {
+        } catch (RequestRejectedException refused) {
             actual = refused.reason();
         }
         assertThat(actual).as("%s", command).isEqualTo(expected);
@@ -157,7 +157,7 @@ class MvccStoreModelTest {
                     event -> {
                         var entry = event.entry();
                         var key = text(entry.key());
-                        if (event instanceof Event.Put) {
+                        if (event instanceof KeyEvent.Put) {
                             keys.put(key, modelled(entry));
                         } else {
                             keys.remove(key);
@@ -169,13 +169,13 @@ class MvccStoreModelTest {
 
     private static MvccStore reread(MvccStore store) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        Snapshot.of(store).writeTo(bytes);
+        StoreSnapshot.of(store).writeTo(bytes);
         var reread = SnapshotReader.read(new ByteArrayInputStream(bytes.toByteArray()));
         assertThat(reread.size().live()).isEqualTo(store.size().live());
         return reread;
     }
 
-    private static Command encoded(Command command) {
+    private static StoreCommand encoded(StoreCommand command) {
         var out = new BytesWriter(16);
         new CommandWriter(out).write(command);
         return new CommandReader(new BytesReader(out.toByteArray())).read();
@@ -195,17 +195,17 @@ class MvccStoreModelTest {
                 entry.lease());
     }
 
-    private static Operation.Put put(String key, String value) {
-        return new Operation.Put(bytes(key), bytes(value), 0, false, false, false);
+    private static KvOperation.Put put(String key, String value) {
+        return new KvOperation.Put(bytes(key), bytes(value), 0, false, false, false);
     }
 
-    private static Operation.Range get(String key) {
+    private static KvOperation.Range get(String key) {
         return query(KeyRange.single(bytes(key)), 0, 0);
     }
 
-    private static Operation.Range query(KeyRange range, long limit, long revision) {
-        return new Operation.Range(
-                range, limit, revision, Sort.NONE, false, false, Operation.Bounds.NONE);
+    private static KvOperation.Range query(KeyRange range, long limit, long revision) {
+        return new KvOperation.Range(
+                range, limit, revision, RangeSort.NONE, false, false, KvOperation.RevisionBounds.NONE);
     }
 
     private String key() {

@@ -45,9 +45,9 @@ final class ReferenceModel {
     }
 
     /** Null if it was done, else why not. */
-    Refused.@Nullable Reason put(String key, String value, long lease) {
+    RequestRejectedException.@Nullable Reason put(String key, String value, long lease) {
         if (lease != 0 && !leases.containsKey(lease)) {
-            return Refused.Reason.LEASE_NOT_FOUND;
+            return RequestRejectedException.Reason.LEASE_NOT_FOUND;
         }
         var next = new TreeMap<>(at(revision()));
         putInto(next, key, value, lease);
@@ -79,13 +79,13 @@ final class ReferenceModel {
         return true;
     }
 
-    Refused.@Nullable Reason grant(long id, long ttl) {
-        return leases.putIfAbsent(id, ttl) == null ? null : Refused.Reason.LEASE_EXISTS;
+    RequestRejectedException.@Nullable Reason grant(long id, long ttl) {
+        return leases.putIfAbsent(id, ttl) == null ? null : RequestRejectedException.Reason.LEASE_EXISTS;
     }
 
-    Refused.@Nullable Reason revoke(long id) {
+    RequestRejectedException.@Nullable Reason revoke(long id) {
         if (leases.remove(id) == null) {
-            return Refused.Reason.LEASE_NOT_FOUND;
+            return RequestRejectedException.Reason.LEASE_NOT_FOUND;
         }
         var next = new TreeMap<>(at(revision()));
         if (next.values().removeIf(entry -> entry.lease == id)) {
@@ -94,12 +94,12 @@ final class ReferenceModel {
         return null;
     }
 
-    Refused.@Nullable Reason compact(long revision) {
+    RequestRejectedException.@Nullable Reason compact(long revision) {
         if (revision <= compacted) {
-            return Refused.Reason.COMPACTED;
+            return RequestRejectedException.Reason.COMPACTED;
         }
         if (revision > revision()) {
-            return Refused.Reason.FUTURE_REVISION;
+            return RequestRejectedException.Reason.FUTURE_REVISION;
         }
         compacted = revision;
         return null;

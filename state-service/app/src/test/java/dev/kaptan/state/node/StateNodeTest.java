@@ -1,8 +1,8 @@
 package dev.kaptan.state.node;
 
+import dev.kaptan.state.mvcc.StoreCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.mvcc.Command;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,8 +22,8 @@ class StateNodeTest {
     @Test
     void aCleanStopTakesASnapshotFromWhichTheNextStartContinues() throws Exception {
         long applied;
-        try (var running = TestNode.start(directory)) {
-            running.node().store().execute(new Command.LeaseGrant(1, 3600));
+        try (var running = TestStateNode.start(directory)) {
+            running.node().store().execute(new StoreCommand.LeaseGrant(1, 3600));
             applied = running.node().store().status().appliedIndex();
         }
 
@@ -35,19 +35,19 @@ class StateNodeTest {
                     .singleElement()
                     .matches(index -> index >= applied, "covers entry " + applied);
         }
-        try (var again = TestNode.start(directory)) {
+        try (var again = TestStateNode.start(directory)) {
             assertThat(again.node().leases()).isOne();
         }
     }
 
     @Test
     void endsInOneEntryWhatExpiresAtOnceAndCountsIt() throws Exception {
-        try (var running = TestNode.start(directory)) {
+        try (var running = TestStateNode.start(directory)) {
             var store = running.node().store();
             var entries = new AtomicInteger();
             store.activity().onCommit(nanos -> entries.incrementAndGet());
             for (long id = 1; id <= LEASES; id++) {
-                store.execute(new Command.LeaseGrant(id, 1));
+                store.execute(new StoreCommand.LeaseGrant(id, 1));
             }
             long granted = store.status().appliedIndex();
             // The appending thread counts it a moment after it was applied.

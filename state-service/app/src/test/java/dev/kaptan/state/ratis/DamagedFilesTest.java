@@ -1,10 +1,10 @@
 package dev.kaptan.state.ratis;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.RecordingStateMachine;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.log.RecordingMachine;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +36,7 @@ class DamagedFilesTest {
     private Path intact;
     private List<String> expected = List.of();
 
-    private enum Injury {
+    private enum Corruption {
         FLIP,
         CUT,
         BLANK,
@@ -50,7 +50,7 @@ class DamagedFilesTest {
     @BeforeEach
     void write() throws IOException {
         intact = Files.createDirectory(scratch.resolve("intact"));
-        var machine = new RecordingMachine();
+        var machine = new RecordingStateMachine();
         try (var log = open(intact, machine)) {
             for (int round = 0; round < 3; round++) {
                 for (int i = 0; i < ENTRIES; i++) {
@@ -82,7 +82,7 @@ class DamagedFilesTest {
     }
 
     private boolean isRefused(Path directory, String what) {
-        var machine = new RecordingMachine();
+        var machine = new RecordingStateMachine();
         try (var log = open(directory, machine)) {
             assertThat(names(machine)).as(what).isEqualTo(names(expected));
             log.append(bytes("after"));
@@ -90,7 +90,7 @@ class DamagedFilesTest {
             assertThat(refusal).as(what).hasMessageContaining(directory.toString());
             return true;
         }
-        var again = new RecordingMachine();
+        var again = new RecordingStateMachine();
         try (var log = open(directory, again)) {
             assertThat(names(again)).as(what).startsWith(names(expected).toArray(new String[0]));
             assertThat(names(again)).as(what).endsWith("after").hasSize(expected.size() + 1);
@@ -103,7 +103,7 @@ class DamagedFilesTest {
     private String injure(Path directory, SplittableRandom random) throws IOException {
         var files = files(directory);
         var victim = files.get(random.nextInt(files.size()));
-        var injury = Injury.values()[random.nextInt(Injury.values().length)];
+        var injury = Corruption.values()[random.nextInt(Corruption.values().length)];
         switch (injury) {
             case FLIP -> flip(victim, random);
             case CUT -> cut(victim, random);
@@ -169,7 +169,7 @@ class DamagedFilesTest {
         }
     }
 
-    private static List<String> names(RecordingMachine machine) {
+    private static List<String> names(RecordingStateMachine machine) {
         return names(machine.entries());
     }
 
@@ -177,8 +177,8 @@ class DamagedFilesTest {
         return entries.stream().map(each -> each.replace(PADDING, "")).toList();
     }
 
-    private static RatisLog<Integer> open(Path directory, RecordingMachine machine)
+    private static RatisLog<Integer> open(Path directory, RecordingStateMachine machine)
             throws IOException {
-        return SmallLog.open(directory, SmallLog.NO_SNAPSHOTS, machine);
+        return TestRatisLogs.open(directory, TestRatisLogs.NO_SNAPSHOTS, machine);
     }
 }

@@ -1,12 +1,12 @@
 package dev.kaptan.state.ratis;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLogException;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.log.LogException;
-import dev.kaptan.state.log.RecordingMachine;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class FiveMembersTest {
 
     @Test
     void twoMayFailTheLeaderAmongThemAndAThirdMayNot() throws IOException {
-        try (var group = new TestGroup<>(directory, 4 << 20, RecordingMachine::new)) {
+        try (var group = new TestRaftGroup<>(directory, 4 << 20, RecordingStateMachine::new)) {
             group.start("a", "b", "c", "d", "e");
             group.leader().log().append(bytes("by five"));
             group.stop(group.leader().name());
@@ -34,9 +34,9 @@ class FiveMembersTest {
             }
             group.stop(group.follower().name());
             var left = group.members().getFirst();
-            assertThatExceptionOfType(LogException.class)
+            assertThatExceptionOfType(ReplicatedLogException.class)
                     .isThrownBy(() -> left.log().append(bytes("by two")));
-            assertThatExceptionOfType(LogException.class).isThrownBy(() -> left.log().barrier());
+            assertThatExceptionOfType(ReplicatedLogException.class).isThrownBy(() -> left.log().barrier());
         }
     }
 }

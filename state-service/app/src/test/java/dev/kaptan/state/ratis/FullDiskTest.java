@@ -1,12 +1,12 @@
 package dev.kaptan.state.ratis;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLogException;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.log.LogException;
-import dev.kaptan.state.log.RecordingMachine;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,7 +44,7 @@ class FullDiskTest {
 
     @Test
     void stopsWritesCleanlyAndHealsWhenThereIsRoom() throws IOException {
-        var machine = new RecordingMachine();
+        var machine = new RecordingStateMachine();
         try (var log = open(machine)) {
             append(log, "a", 15);
             var hog = disk.fill();
@@ -60,15 +60,15 @@ class FullDiskTest {
 
     @Test
     void stopsBeforeItsOwnLogFillsTheDisk() throws IOException {
-        var machine = new RecordingMachine();
+        var machine = new RecordingStateMachine();
         int written = 0;
         try (var log = open(machine)) {
             for (boolean room = true; room; ) {
                 try {
                     append(log, "a" + written + "/", 1);
                     written++;
-                } catch (LogException full) {
-                    assertThat(full.reason()).isEqualTo(LogException.Reason.NO_SPACE);
+                } catch (ReplicatedLogException full) {
+                    assertThat(full.reason()).isEqualTo(ReplicatedLogException.Reason.NO_SPACE);
                     room = false;
                 }
             }
@@ -80,11 +80,11 @@ class FullDiskTest {
 
     @Test
     void startsOnAFullDisk() throws IOException {
-        try (var log = open(new RecordingMachine())) {
+        try (var log = open(new RecordingStateMachine())) {
             append(log, "a", 15);
         }
         var hog = disk.fill();
-        var machine = new RecordingMachine();
+        var machine = new RecordingStateMachine();
         try (var log = open(machine)) {
             assertThat(machine.entries()).hasSize(15);
             assertIsRefused(log);
@@ -97,7 +97,7 @@ class FullDiskTest {
     /** Also while writes are refused: it is what makes room. */
     @Test
     void takesASnapshotWhereThereIsRoomForThatButNotForTheReserve() throws IOException {
-        try (var log = open(new RecordingMachine())) {
+        try (var log = open(new RecordingStateMachine())) {
             append(log, "a", 15);
             var hog = disk.fill();
             assertIsRefused(log);
@@ -111,7 +111,7 @@ class FullDiskTest {
     }
 
     private void assertRestartHas(int entries) throws IOException {
-        var machine = new RecordingMachine();
+        var machine = new RecordingStateMachine();
         try (var log = open(machine)) {
             assertThat(machine.entries()).hasSize(entries);
             assertThat(log.status().appliedIndex()).isPositive();
@@ -119,9 +119,9 @@ class FullDiskTest {
     }
 
     private static void assertIsRefused(RatisLog<Integer> log) {
-        assertThatExceptionOfType(LogException.class)
+        assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> append(log, "c", 1))
-                .returns(LogException.Reason.NO_SPACE, LogException::reason);
+                .returns(ReplicatedLogException.Reason.NO_SPACE, ReplicatedLogException::reason);
     }
 
     private static void append(RatisLog<Integer> log, String name, int count) {
@@ -130,7 +130,7 @@ class FullDiskTest {
         }
     }
 
-    private RatisLog<Integer> open(RecordingMachine machine) throws IOException {
-        return SmallLog.open(directory.resolve("state"), SmallLog.NO_SNAPSHOTS, machine);
+    private RatisLog<Integer> open(RecordingStateMachine machine) throws IOException {
+        return TestRatisLogs.open(directory.resolve("state"), TestRatisLogs.NO_SNAPSHOTS, machine);
     }
 }

@@ -1,16 +1,16 @@
 package dev.kaptan.state.ratis;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.LogStatus;
+import dev.kaptan.state.log.MembershipException;
+import dev.kaptan.state.log.MembershipException.Reason;
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLogException;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.kaptan.state.log.LogException;
-import dev.kaptan.state.log.LogStatus;
-import dev.kaptan.state.log.MembershipException;
-import dev.kaptan.state.log.MembershipException.Reason;
-import dev.kaptan.state.log.RecordingMachine;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,13 +35,13 @@ class MembershipTest {
     private static final String LARGE = "x".repeat(100_000);
 
     @TempDir private Path directory;
-    private TestGroup<Integer, RecordingMachine> group;
+    private TestRaftGroup<Integer, RecordingStateMachine> group;
 
     @BeforeEach
     void start() throws IOException {
-        group = new TestGroup<>(directory, 1 << 20, RecordingMachine::new);
+        group = new TestRaftGroup<>(directory, 1 << 20, RecordingStateMachine::new);
         group.start("a");
-        TestGroup.await(
+        TestRaftGroup.await(
                 "its address is known",
                 () ->
                         group.leader()
@@ -113,12 +113,12 @@ class MembershipTest {
                 () -> group.leader().log().membership().promote(added.id()));
         group.leader().log().append(bytes("without its vote"));
         var learner = group.join("b");
-        TestGroup.await("it takes part", () -> learner.log().status().members().size() == 2);
+        TestRaftGroup.await("it takes part", () -> learner.log().status().members().size() == 2);
         learner.log().append(bytes("through the learner"));
         assertThat(learner.machine().entries())
                 .containsExactly("before", "without its vote", "through the learner");
         assertThat(learner.log().status().self().learner()).isTrue();
-        TestGroup.await(
+        TestRaftGroup.await(
                 "it is promoted",
                 () -> {
                     try {
@@ -128,10 +128,10 @@ class MembershipTest {
                         return notYet.reason() == Reason.NOT_A_LEARNER;
                     }
                 });
-        TestGroup.await("it has a vote", () -> !learner.log().status().self().learner());
+        TestRaftGroup.await("it has a vote", () -> !learner.log().status().self().learner());
         assertRefused(Reason.NOT_A_LEARNER, () -> learner.log().membership().promote(added.id()));
         group.stop("b");
-        assertThatExceptionOfType(LogException.class)
+        assertThatExceptionOfType(ReplicatedLogException.class)
                 .as("one of two is no majority")
                 .isThrownBy(() -> group.member("a").log().append(bytes("x")));
     }
@@ -142,8 +142,8 @@ class MembershipTest {
         grow("b");
         var added = group.leader().log().membership().add(group.peerUrl("c"), true);
         var promoted = group.join("c");
-        TestGroup.await("it takes part", () -> promoted.log().status().members().size() == 3);
-        TestGroup.awaitAccepted(
+        TestRaftGroup.await("it takes part", () -> promoted.log().status().members().size() == 3);
+        TestRaftGroup.awaitAccepted(
                 "it is promoted", () -> group.leader().log().membership().promote(added.id()));
         assertThat(promoted.log().status().self().learner()).isFalse();
         group.makeLead("c");
@@ -158,13 +158,13 @@ class MembershipTest {
         grow("c");
         group.leader().log().membership().add(group.peerUrl("d"), true);
         var learner = group.join("d");
-        TestGroup.await("it takes part", () -> learner.log().status().members().size() == 4);
+        TestRaftGroup.await("it takes part", () -> learner.log().status().members().size() == 4);
         group.stop("a");
         learner.log().append(bytes("by another leader"));
         group.restart("a");
         group.stop(group.leader().name());
         group.stop(group.leader().name());
-        TestGroup.await(
+        TestRaftGroup.await(
                 "nobody leads",
                 () ->
                         group.members().stream()
@@ -201,7 +201,7 @@ class MembershipTest {
         }
         var lost = group.memberOf("c");
         group.wipe("c");
-        assertThatExceptionOfType(ClusterRefusedException.class)
+        assertThatExceptionOfType(JoinRejectedException.class)
                 .as("it has forgotten what it acknowledged")
                 .isThrownBy(() -> group.join("c"))
                 .withMessageContaining("whose data is not here");
@@ -238,14 +238,14 @@ class MembershipTest {
         var gone = group.follower();
         group.remove(gone.log().status().self().id());
         assertThat(group.leader().log().status().members()).hasSize(2);
-        TestGroup.await(
+        TestRaftGroup.await(
                 "it serves nothing any more",
                 () -> {
                     try {
                         gone.log().barrier();
                         return false;
-                    } catch (LogException refused) {
-                        return refused.reason() == LogException.Reason.STOPPED;
+                    } catch (ReplicatedLogException refused) {
+                        return refused.reason() == ReplicatedLogException.Reason.STOPPED;
                     }
                 });
         assertThat(gone.log().works()).isFalse();
@@ -270,7 +270,7 @@ class MembershipTest {
 
             joining.get(25, TimeUnit.SECONDS);
         }
-        TestGroup.await(
+        TestRaftGroup.await(
                 "c takes part",
                 () ->
                         group.leader().log().status().members().stream()
@@ -320,8 +320,8 @@ class MembershipTest {
         }
     }
 
-    private TestGroup.Running<Integer, RecordingMachine> grow(String name) throws IOException {
-        TestGroup.await(
+    private TestRaftGroup.RunningMember<Integer, RecordingStateMachine> grow(String name) throws IOException {
+        TestRaftGroup.await(
                 "a change of members is possible",
                 () -> {
                     try {
@@ -332,7 +332,7 @@ class MembershipTest {
                     }
                 });
         var joined = group.join(name);
-        TestGroup.await(
+        TestRaftGroup.await(
                 name + " takes part",
                 () ->
                         group.leader().log().status().members().stream()

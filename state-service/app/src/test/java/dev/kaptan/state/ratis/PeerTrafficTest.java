@@ -1,11 +1,11 @@
 package dev.kaptan.state.ratis;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.PeerTraffic;
+import dev.kaptan.state.log.RecordingStateMachine;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.log.PeerTraffic;
-import dev.kaptan.state.log.RecordingMachine;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,11 +31,11 @@ class PeerTrafficTest {
     private static final long OVERHEAD = BYTES / 2;
 
     @TempDir private Path directory;
-    private TestGroup<Integer, RecordingMachine> group;
+    private TestRaftGroup<Integer, RecordingStateMachine> group;
 
     @BeforeEach
     void start() throws IOException {
-        group = new TestGroup<>(directory, 1 << 20, RecordingMachine::new);
+        group = new TestRaftGroup<>(directory, 1 << 20, RecordingStateMachine::new);
         group.start("a", "b", "c");
         group.leader();
     }
@@ -48,23 +48,23 @@ class PeerTrafficTest {
     /** Through a follower, so that our own calls are counted as well as Ratis'. */
     @Test
     void anEntryIsCountedWhereItIsSentAndWhereItIsReceived() {
-        TestGroup.await("one leader leads all the time", this::entriesAreCountedUnderOneLeader);
+        TestRaftGroup.await("one leader leads all the time", this::entriesAreCountedUnderOneLeader);
     }
 
     private boolean entriesAreCountedUnderOneLeader() {
         var leader = group.leader().log();
         var follower = group.follower().log();
         long term = leader.term();
-        var leaderBefore = Count.of(leader.peerTraffic());
-        var followerBefore = Count.of(follower.peerTraffic());
+        var leaderBefore = ByteCounts.of(leader.peerTraffic());
+        var followerBefore = ByteCounts.of(follower.peerTraffic());
 
         for (int i = 0; i < ENTRIES; i++) {
             follower.append(bytes(i + LARGE));
         }
         group.members().forEach(member -> member.log().barrier());
 
-        var leads = Count.of(leader.peerTraffic()).since(leaderBefore);
-        var follows = Count.of(follower.peerTraffic()).since(followerBefore);
+        var leads = ByteCounts.of(leader.peerTraffic()).since(leaderBefore);
+        var follows = ByteCounts.of(follower.peerTraffic()).since(followerBefore);
         if (!leader.status().isLeader() || leader.term() != term) {
             return false;
         }
@@ -101,7 +101,7 @@ class PeerTrafficTest {
         asking.log()
                 .peerTraffic()
                 .onProbe(
-                        new PeerTraffic.Listener() {
+                        new PeerTraffic.ProbeListener() {
                             @Override
                             public void answered(long member, long nanos) {
                                 assertThat(nanos).isPositive();
@@ -113,13 +113,13 @@ class PeerTrafficTest {
                                 unanswered.add(member);
                             }
                         });
-        TestGroup.await("both others are probed", () -> answered.equals(othersThan(asking)));
+        TestRaftGroup.await("both others are probed", () -> answered.equals(othersThan(asking)));
         var gone = group.follower();
         long id = gone.log().status().self().id();
 
         group.stop(gone.name());
 
-        TestGroup.await("it does not answer", () -> unanswered.contains(id));
+        TestRaftGroup.await("it does not answer", () -> unanswered.contains(id));
     }
 
     private long sentByAll() {
@@ -128,21 +128,21 @@ class PeerTrafficTest {
                 .sum();
     }
 
-    private Set<Long> othersThan(TestGroup.Running<Integer, RecordingMachine> member) {
+    private Set<Long> othersThan(TestRaftGroup.RunningMember<Integer, RecordingStateMachine> member) {
         return group.members().stream()
                 .filter(each -> each != member)
                 .map(each -> each.log().status().self().id())
                 .collect(Collectors.toSet());
     }
 
-    private record Count(long received, long sent) {
+    private record ByteCounts(long received, long sent) {
 
-        static Count of(PeerTraffic traffic) {
-            return new Count(traffic.receivedBytes(), traffic.sentBytes());
+        static ByteCounts of(PeerTraffic traffic) {
+            return new ByteCounts(traffic.receivedBytes(), traffic.sentBytes());
         }
 
-        Count since(Count before) {
-            return new Count(received - before.received, sent - before.sent);
+        ByteCounts since(ByteCounts before) {
+            return new ByteCounts(received - before.received, sent - before.sent);
         }
     }
 }

@@ -1,15 +1,15 @@
 package dev.kaptan.state.ratis;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLog;
+import dev.kaptan.state.log.ReplicatedLogContract;
+import dev.kaptan.state.log.ReplicatedLogException;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.kaptan.state.log.LogException;
-import dev.kaptan.state.log.RecordingMachine;
-import dev.kaptan.state.log.ReplicatedLog;
-import dev.kaptan.state.log.ReplicatedLogContract;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +32,8 @@ class RatisLogTest extends ReplicatedLogContract {
     @TempDir private Path directory;
 
     @Override
-    protected ReplicatedLog<Integer> open(RecordingMachine machine) throws IOException {
-        return SmallLog.open(directory, 4 * SmallLog.SEGMENT_BYTES, machine);
+    protected ReplicatedLog<Integer> open(RecordingStateMachine machine) throws IOException {
+        return TestRatisLogs.open(directory, 4 * TestRatisLogs.SEGMENT_BYTES, machine);
     }
 
     @Test
@@ -44,7 +44,7 @@ class RatisLogTest extends ReplicatedLogContract {
         // The length of an entry and its first bytes, as one that was not acknowledged leaves them.
         Files.write(file, new byte[] {40, 8, 1, 16, 26, 1}, StandardOpenOption.APPEND);
         Files.write(file, new byte[100], StandardOpenOption.APPEND);
-        machine = new RecordingMachine();
+        machine = new RecordingStateMachine();
         log = open(machine);
         log.append(bytes("b"));
         assertThat(machine.entries()).startsWith("a0").endsWith("a24", "b").hasSize(26);
@@ -57,7 +57,7 @@ class RatisLogTest extends ReplicatedLogContract {
         log.close();
         assertThat(files("", "guard")).hasSize(1);
         assertThat(files("current", "raft-meta")).hasSize(2);
-        log = open(new RecordingMachine());
+        log = open(new RecordingStateMachine());
     }
 
     /** By itself it would be a second, the time between two looks of the thread that writes. */
@@ -69,7 +69,7 @@ class RatisLogTest extends ReplicatedLogContract {
             long begin = System.nanoTime();
             log.close();
             fastest = Math.min(fastest, System.nanoTime() - begin);
-            log = open(new RecordingMachine());
+            log = open(new RecordingStateMachine());
         }
         assertThat(fastest).isLessThan(quick);
     }
@@ -78,13 +78,13 @@ class RatisLogTest extends ReplicatedLogContract {
     @Test
     void oneThatIsClosedLeavesAnotherOfTheSameNameAlone() throws Exception {
         // What other tests of this JVM have left ends within a second.
-        TestGroup.await("no others run", () -> threads("-SegmentedRaftLogWorker") == 1);
+        TestRaftGroup.await("no others run", () -> threads("-SegmentedRaftLogWorker") == 1);
         var elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         for (int i = 0; i < 3; i++) {
-            SmallLog.open(elsewhere, SmallLog.NO_SNAPSHOTS, new RecordingMachine()).close();
+            TestRatisLogs.open(elsewhere, TestRatisLogs.NO_SNAPSHOTS, new RecordingStateMachine()).close();
         }
-        TestGroup.await("the other writes", () -> threads("-SegmentedRaftLogWorker") == 1);
-        TestGroup.await("the other evicts", () -> threads("-cacheEviction-AwaitToRun") == 1);
+        TestRaftGroup.await("the other writes", () -> threads("-SegmentedRaftLogWorker") == 1);
+        TestRaftGroup.await("the other evicts", () -> threads("-cacheEviction-AwaitToRun") == 1);
         log.append(bytes("still"));
         assertThat(machine.entries()).containsExactly("still");
     }
@@ -100,7 +100,7 @@ class RatisLogTest extends ReplicatedLogContract {
     void aMachineThatFailsIsALogThatWorksNoMore() throws Exception {
         log.close();
         machine =
-                new RecordingMachine() {
+                new RecordingStateMachine() {
                     @Override
                     public Integer apply(byte[] entry) {
                         if (new String(entry, StandardCharsets.UTF_8).equals("poison")) {
@@ -110,14 +110,14 @@ class RatisLogTest extends ReplicatedLogContract {
                     }
                 };
         var patience = Duration.ofSeconds(3);
-        log = SmallLog.open(directory, "test", SmallLog.NO_SNAPSHOTS, patience, machine);
+        log = TestRatisLogs.open(directory, "test", TestRatisLogs.NO_SNAPSHOTS, patience, machine);
         log.append(bytes("a"));
         assertThat(log.works()).isTrue();
-        assertThatExceptionOfType(LogException.class).isThrownBy(() -> log.append(bytes("poison")));
-        TestGroup.await("it has closed itself", () -> !log.works());
-        assertThatExceptionOfType(LogException.class)
+        assertThatExceptionOfType(ReplicatedLogException.class).isThrownBy(() -> log.append(bytes("poison")));
+        TestRaftGroup.await("it has closed itself", () -> !log.works());
+        assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> log.append(bytes("b")))
-                .returns(LogException.Reason.STOPPED, LogException::reason);
+                .returns(ReplicatedLogException.Reason.STOPPED, ReplicatedLogException::reason);
     }
 
     /** The member's own announcement is an entry too, which comes before or after the first. */
@@ -132,7 +132,7 @@ class RatisLogTest extends ReplicatedLogContract {
             out.write(new byte[(int) out.length() - torn]);
         }
         assertThatIOException()
-                .isThrownBy(() -> open(new RecordingMachine()))
+                .isThrownBy(() -> open(new RecordingStateMachine()))
                 .withMessageContaining(file.toString())
                 .withMessageMatching("(?s).*is damaged, entry 2[56] .*")
                 .withMessageContaining("restore a backup");
@@ -146,11 +146,11 @@ class RatisLogTest extends ReplicatedLogContract {
         int broken = find(file, "a12");
         overwrite(file, broken, 'X');
         assertThatIOException()
-                .isThrownBy(() -> open(new RecordingMachine()))
+                .isThrownBy(() -> open(new RecordingStateMachine()))
                 .withMessageContaining("log_inprogress")
                 .withMessageMatching("(?s).*is damaged, entry 1[34] .*");
         overwrite(file, broken, 'a');
-        machine = new RecordingMachine();
+        machine = new RecordingStateMachine();
         log = open(machine);
         log.append(bytes("b"));
         assertThat(machine.entries()).hasSize(26);
@@ -164,7 +164,7 @@ class RatisLogTest extends ReplicatedLogContract {
         var snapshot = files("sm", "snapshot.").getFirst();
         overwrite(snapshot, 2, 0x7f);
         assertThatIOException()
-                .isThrownBy(() -> open(new RecordingMachine()))
+                .isThrownBy(() -> open(new RecordingStateMachine()))
                 .withMessageContaining(snapshot.getFileName().toString());
     }
 
@@ -194,7 +194,7 @@ class RatisLogTest extends ReplicatedLogContract {
             }
         }
         Files.delete(folder);
-        assertThatExceptionOfType(LogException.class)
+        assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> log.snapshot())
                 .withMessageContaining("nothing was written")
                 .withMessageContaining(folder.toString());
@@ -209,9 +209,9 @@ class RatisLogTest extends ReplicatedLogContract {
         var broken = new AtomicBoolean(true);
         log.close();
         machine =
-                new RecordingMachine() {
+                new RecordingStateMachine() {
                     @Override
-                    public Frozen freeze() {
+                    public FrozenState freeze() {
                         var frozen = super.freeze();
                         return target -> {
                             if (broken.get()) {
@@ -222,7 +222,7 @@ class RatisLogTest extends ReplicatedLogContract {
                     }
                 };
         log = open(machine);
-        assertThatExceptionOfType(LogException.class)
+        assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(this::snapshotInTime)
                 .withMessageContaining("nothing was written")
                 .withMessageContaining("the machine is broken");
@@ -235,17 +235,17 @@ class RatisLogTest extends ReplicatedLogContract {
     void refusesTheDataOfAnotherClusterRatherThanBeginWithNothing() throws IOException {
         appendMany("a");
         log.close();
-        assertThatExceptionOfType(OtherClusterException.class)
+        assertThatExceptionOfType(ClusterMismatchException.class)
                 .isThrownBy(() ->
-                        SmallLog.open(
+                        TestRatisLogs.open(
                                 directory,
                                 "another",
-                                SmallLog.NO_SNAPSHOTS,
-                                new RecordingMachine()))
+                                TestRatisLogs.NO_SNAPSHOTS,
+                                new RecordingStateMachine()))
                 .withMessageContaining("has the data of another cluster")
                 .withMessageContaining("not of 'another'")
                 .withMessageContaining("give the token that it began with, or another data-dir");
-        machine = new RecordingMachine();
+        machine = new RecordingStateMachine();
         log = open(machine);
         assertThat(machine.entries()).hasSize(25);
     }
@@ -254,7 +254,7 @@ class RatisLogTest extends ReplicatedLogContract {
         try {
             CompletableFuture.runAsync(log::snapshot).orTimeout(30, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof LogException ours ? ours : e;
+            throw e.getCause() instanceof ReplicatedLogException ours ? ours : e;
         }
     }
 
@@ -274,7 +274,7 @@ class RatisLogTest extends ReplicatedLogContract {
 
     /** Of one directory: files that go meanwhile are only not listed, where a walk would fail. */
     private List<Path> files(String folder, String prefix) throws IOException {
-        var parent = Identity.groupsIn(directory).getFirst().resolve(folder);
+        var parent = ClusterIdentity.groupsIn(directory).getFirst().resolve(folder);
         try (var all = Files.list(parent)) {
             return all.filter(each -> each.getFileName().toString().startsWith(prefix))
                     .filter(each -> !each.toString().endsWith(".md5"))

@@ -1,10 +1,10 @@
 package dev.kaptan.state.ratis;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.RecordingStateMachine;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.log.RecordingMachine;
 
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
@@ -23,14 +23,14 @@ class SnapshotTriggerTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final long FOR_EVER = Long.MAX_VALUE;
 
-    private final RecordingMachine machine = new RecordingMachine();
+    private final RecordingStateMachine machine = new RecordingStateMachine();
     private final Semaphore purged = new Semaphore(0);
     private long now;
     private long index;
     @TempDir private Path directory;
 
-    private final Snapshots snapshots =
-            new Snapshots(
+    private final SnapshotDirectory snapshots =
+            new SnapshotDirectory(
                     new SimpleStateMachineStorage() {
                         @Override
                         public File getSnapshotFile(long term, long endIndex) {
@@ -83,7 +83,7 @@ class SnapshotTriggerTest {
     }
 
     private SnapshotTrigger trigger(SnapshotPolicy policy) {
-        var space = new FreeSpace(directory, 1 << 20, ignored -> 1L << 40);
+        var space = new DiskSpaceGuard(directory, 1 << 20, ignored -> 1L << 40);
         return new SnapshotTrigger(machine, policy, space, () -> now);
     }
 

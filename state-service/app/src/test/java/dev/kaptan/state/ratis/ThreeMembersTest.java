@@ -1,14 +1,14 @@
 package dev.kaptan.state.ratis;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.LogStatus;
+import dev.kaptan.state.log.MembershipException;
+import dev.kaptan.state.log.RecordingStateMachine;
+import dev.kaptan.state.log.ReplicatedLogException;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.log.LogException;
-import dev.kaptan.state.log.LogStatus;
-import dev.kaptan.state.log.MembershipException;
-import dev.kaptan.state.log.RecordingMachine;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,11 +28,11 @@ import java.util.concurrent.Future;
 class ThreeMembersTest {
 
     @TempDir private Path directory;
-    private TestGroup<Integer, RecordingMachine> group;
+    private TestRaftGroup<Integer, RecordingStateMachine> group;
 
     @BeforeEach
     void start() throws IOException {
-        group = new TestGroup<>(directory, 4 << 20, RecordingMachine::new);
+        group = new TestRaftGroup<>(directory, 4 << 20, RecordingStateMachine::new);
         group.start("a", "b", "c");
         group.leader();
     }
@@ -84,7 +84,7 @@ class ThreeMembersTest {
     @Test
     void allMembersReportTheSameMembersAndUrls() {
         for (var member : group.members()) {
-            TestGroup.await(
+            TestRaftGroup.await(
                     "all have told their names",
                     () ->
                             member.log().status().members().stream()
@@ -130,13 +130,13 @@ class ThreeMembersTest {
                 group.stop(member.name());
             }
         }
-        assertThatExceptionOfType(LogException.class)
+        assertThatExceptionOfType(ReplicatedLogException.class)
                 .as("it still believes to lead, but another may, who knows of no promise")
                 .isThrownBy(() -> lonely.log().askLeader(bytes("x")));
-        assertThatExceptionOfType(LogException.class)
+        assertThatExceptionOfType(ReplicatedLogException.class)
                 .as("trap 1: Ratis' own linearizable read answers here")
                 .isThrownBy(() -> lonely.log().barrier());
-        assertThatExceptionOfType(LogException.class)
+        assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> lonely.log().append(bytes("x")));
         assertThat(lonely.machine().entries()).isEmpty();
     }
@@ -157,8 +157,8 @@ class ThreeMembersTest {
     @Test
     void onlyTheLeaderAppendsAsOne() {
         assertThat(group.leader().log().appendLeading(bytes("a"))).isZero();
-        assertThatExceptionOfType(LogException.class)
+        assertThatExceptionOfType(ReplicatedLogException.class)
                 .isThrownBy(() -> group.follower().log().appendLeading(bytes("b")))
-                .returns(LogException.Reason.NO_LEADER, LogException::reason);
+                .returns(ReplicatedLogException.Reason.NO_LEADER, ReplicatedLogException::reason);
     }
 }

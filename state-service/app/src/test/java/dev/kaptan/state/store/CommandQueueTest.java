@@ -1,10 +1,10 @@
 package dev.kaptan.state.store;
 
+import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.state.mvcc.CommandResult;
+import dev.kaptan.state.mvcc.StoreCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.log.LogException;
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.Result;
 
 import org.junit.jupiter.api.Test;
 
@@ -21,25 +21,25 @@ import java.util.stream.LongStream;
 /** A log that answers when it is told to, and an executor that runs when it is told to. */
 class CommandQueueTest {
 
-    private record Submitted(int commands, CompletableFuture<List<Outcome>> answer) {
+    private record SubmittedEntry(int commands, CompletableFuture<List<CommandOutcome>> answer) {
         void succeed() {
             answer.complete(
                     LongStream.range(0, commands)
-                            .<Outcome>mapToObj(i -> new Outcome.Done(i, new Result.Announced()))
+                            .<CommandOutcome>mapToObj(i -> new CommandOutcome.Succeeded(i, new CommandResult.Announced()))
                             .toList());
         }
     }
 
-    private final List<Submitted> log = new ArrayList<>();
+    private final List<SubmittedEntry> log = new ArrayList<>();
     private final Queue<Runnable> later = new ArrayDeque<>();
-    private final Activity activity = new Activity();
+    private final CommandStats activity = new CommandStats();
     private boolean closing;
     private long now;
     private final CommandQueue queue =
             new CommandQueue(this::take, this::runLater, activity, () -> now);
 
-    private CompletableFuture<List<Outcome>> take(byte[] entry) {
-        var submitted = new Submitted(Batch.decode(entry).size(), new CompletableFuture<>());
+    private CompletableFuture<List<CommandOutcome>> take(byte[] entry) {
+        var submitted = new SubmittedEntry(CommandBatchCodec.decode(entry).size(), new CompletableFuture<>());
         log.add(submitted);
         return submitted.answer();
     }
@@ -57,11 +57,11 @@ class CommandQueueTest {
         }
     }
 
-    private CompletableFuture<Outcome> submit() {
-        return queue.submit(new Command.Compact(1));
+    private CompletableFuture<CommandOutcome> submit() {
+        return queue.submit(new StoreCommand.Compact(1));
     }
 
-    private List<CompletableFuture<Outcome>> submit(int commands) {
+    private List<CompletableFuture<CommandOutcome>> submit(int commands) {
         return IntStream.range(0, commands).mapToObj(i -> submit()).toList();
     }
 
@@ -94,7 +94,7 @@ class CommandQueueTest {
                 .as("the applying thread does not answer many")
                 .noneMatch(CompletableFuture::isDone);
         runAll();
-        assertThat(gathered.stream().map(each -> ((Outcome.Done) each.join()).revision()))
+        assertThat(gathered.stream().map(each -> ((CommandOutcome.Succeeded) each.join()).revision()))
                 .containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
     }
 
@@ -105,11 +105,11 @@ class CommandQueueTest {
         log.get(0).succeed();
         runAll();
         var others = submit(3);
-        log.get(2).answer().completeExceptionally(LogException.timeout(null));
+        log.get(2).answer().completeExceptionally(ReplicatedLogException.timeout(null));
         runAll();
         assertThat(failing)
                 .allSatisfy(
-                        each -> assertThat(each.exceptionNow()).isInstanceOf(LogException.class));
+                        each -> assertThat(each.exceptionNow()).isInstanceOf(ReplicatedLogException.class));
         log.get(1).succeed();
         runAll();
         log.getLast().succeed();
@@ -127,11 +127,11 @@ class CommandQueueTest {
         now += TimeUnit.SECONDS.toNanos(5);
         var others = submit(1);
         now += TimeUnit.SECONDS.toNanos(3);
-        log.getFirst().answer().completeExceptionally(LogException.timeout(null));
+        log.getFirst().answer().completeExceptionally(ReplicatedLogException.timeout(null));
         runAll();
         assertThat(overdue)
                 .allSatisfy(
-                        each -> assertThat(each.exceptionNow()).isInstanceOf(LogException.class));
+                        each -> assertThat(each.exceptionNow()).isInstanceOf(ReplicatedLogException.class));
         assertThat(log.getLast().commands()).isEqualTo(1);
         log.getLast().succeed();
         runAll();
@@ -146,10 +146,10 @@ class CommandQueueTest {
         submit(2);
         var waiting = submit(3);
         closing = true;
-        log.get(0).answer().completeExceptionally(LogException.timeout(null));
-        log.get(1).answer().completeExceptionally(LogException.timeout(null));
+        log.get(0).answer().completeExceptionally(ReplicatedLogException.timeout(null));
+        log.get(1).answer().completeExceptionally(ReplicatedLogException.timeout(null));
         assertThat(log).hasSize(3);
-        log.get(2).answer().completeExceptionally(LogException.timeout(null));
+        log.get(2).answer().completeExceptionally(ReplicatedLogException.timeout(null));
         assertThat(waiting).allMatch(CompletableFuture::isCompletedExceptionally);
     }
 }

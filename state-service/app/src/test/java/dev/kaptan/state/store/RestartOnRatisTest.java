@@ -1,14 +1,14 @@
 package dev.kaptan.state.store;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.ReplicatedStateMachine;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.ratis.RatisLog;
+import dev.kaptan.state.ratis.TestRatisLogs;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.log.ReplicatedMachine;
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.Operation;
-import dev.kaptan.state.ratis.RatisLog;
-import dev.kaptan.state.ratis.SmallLog;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class RestartOnRatisTest {
     void readsNoMoreAfterALongHistory() throws Exception {
         long revision = write(1_200);
         assertThat(bytesOnDisk()).as("of 24 MB that were logged").isLessThan(MOST_BYTES);
-        var machine = new CountingMachine();
+        var machine = new CountingStateMachine();
         try (var log = open(machine)) {
             assertThat(log.status().appliedIndex()).isPositive();
             assertThat(machine.replayed)
@@ -49,18 +49,18 @@ class RestartOnRatisTest {
     }
 
     private long write(int puts) throws Exception {
-        var machine = new StoreMachine();
+        var machine = new StoreStateMachine();
         try (var log = open(machine)) {
             var store = new StateStore(log, machine, Runnable::run);
             for (int i = 0; i < puts; i++) {
                 var key = bytes("key-" + i % KEYS);
                 long revision =
                         store.execute(
-                                        new Operation.Put(
+                                        new KvOperation.Put(
                                                 key, new byte[VALUE_BYTES], 0, false, false, false))
                                 .revision();
                 if (i % 50 == 49) {
-                    store.execute(new Command.Compact(revision));
+                    store.execute(new StoreCommand.Compact(revision));
                 }
             }
             awaitPurge();
@@ -84,23 +84,23 @@ class RestartOnRatisTest {
         }
     }
 
-    private <R> RatisLog<R> open(ReplicatedMachine<R> machine) throws IOException {
-        return SmallLog.open(directory, SNAPSHOT_EVERY, machine);
+    private <R> RatisLog<R> open(ReplicatedStateMachine<R> machine) throws IOException {
+        return TestRatisLogs.open(directory, SNAPSHOT_EVERY, machine);
     }
 
-    private static final class CountingMachine implements ReplicatedMachine<List<Outcome>> {
+    private static final class CountingStateMachine implements ReplicatedStateMachine<List<CommandOutcome>> {
 
-        private final StoreMachine store = new StoreMachine();
+        private final StoreStateMachine store = new StoreStateMachine();
         private int replayed;
 
         @Override
-        public List<Outcome> apply(byte[] entry) {
+        public List<CommandOutcome> apply(byte[] entry) {
             replayed++;
             return store.apply(entry);
         }
 
         @Override
-        public Frozen freeze() {
+        public FrozenState freeze() {
             return store.freeze();
         }
 

@@ -1,13 +1,13 @@
 package dev.kaptan.state.store;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.ratis.TestRaftGroup;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.log.LogException;
-import dev.kaptan.state.mvcc.Operation;
-import dev.kaptan.state.ratis.TestGroup;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +28,7 @@ class RestartedMemberTest {
 
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     @TempDir private Path directory;
-    private TestGroup<List<Outcome>, StoreMachine> group;
+    private TestRaftGroup<List<CommandOutcome>, StoreStateMachine> group;
 
     @AfterEach
     void stop() {
@@ -38,7 +38,7 @@ class RestartedMemberTest {
 
     @Test
     void serializableReadsDoNotGoBackToTheLastSnapshot() throws IOException {
-        group = new TestGroup<>(directory, 32 << 20, StoreMachine::new);
+        group = new TestRaftGroup<>(directory, 32 << 20, StoreStateMachine::new);
         group.start("a", "b", "c");
         var written = put(store(group.leader()));
         for (var name : List.of("a", "b", "c")) {
@@ -49,7 +49,7 @@ class RestartedMemberTest {
                 .as("what is in its log need not be committed")
                 .isLessThan(written);
         var store = store(restarted);
-        assertThatExceptionOfType(LogException.class).isThrownBy(store::readSerializable);
+        assertThatExceptionOfType(ReplicatedLogException.class).isThrownBy(store::readSerializable);
         group.restart("b");
         assertThat(store.readSerializable().revision()).isEqualTo(written);
         group.stop("b");
@@ -57,10 +57,10 @@ class RestartedMemberTest {
     }
 
     private static long put(StateStore store) {
-        return store.execute(new Operation.Put(KEY, KEY, 0, false, false, false)).revision();
+        return store.execute(new KvOperation.Put(KEY, KEY, 0, false, false, false)).revision();
     }
 
-    private StateStore store(TestGroup.Running<List<Outcome>, StoreMachine> member) {
+    private StateStore store(TestRaftGroup.RunningMember<List<CommandOutcome>, StoreStateMachine> member) {
         return new StateStore(member.log(), member.machine(), executor);
     }
 }

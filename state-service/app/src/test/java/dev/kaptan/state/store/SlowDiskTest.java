@@ -1,14 +1,14 @@
 package dev.kaptan.state.store;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.InMemoryLog;
+import dev.kaptan.state.log.ReplicatedStateMachine;
+import dev.kaptan.state.mvcc.KeyRange;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.mvcc.RangeSort;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.log.InMemoryLog;
-import dev.kaptan.state.log.ReplicatedMachine;
-import dev.kaptan.state.mvcc.KeyRange;
-import dev.kaptan.state.mvcc.Operation;
-import dev.kaptan.state.mvcc.Sort;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,18 +24,18 @@ import java.util.concurrent.Executors;
 class SlowDiskTest {
 
     private static final byte[] KEY = bytes("key");
-    private static final Operation.Range GET =
-            new Operation.Range(
-                    KeyRange.single(KEY), 0, 0, Sort.NONE, false, false, Operation.Bounds.NONE);
+    private static final KvOperation.Range GET =
+            new KvOperation.Range(
+                    KeyRange.single(KEY), 0, 0, RangeSort.NONE, false, false, KvOperation.RevisionBounds.NONE);
 
     private final CountDownLatch written = new CountDownLatch(1);
     private final CountDownLatch disk = new CountDownLatch(1);
-    private final StoreMachine machine = new StoreMachine();
+    private final StoreStateMachine machine = new StoreStateMachine();
 
     @Test
     void readsAnswerAndSeeNothingOfIt() throws Exception {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var log = new InMemoryLog<>(new SlowMachine(), new InMemoryLog.Disk());
+            var log = new InMemoryLog<>(new BlockingStateMachine(), new InMemoryLog.SimulatedDisk());
             var store = new StateStore(log, machine, threads);
             var put = threads.submit(() -> store.execute(put()));
             written.await();
@@ -48,15 +48,15 @@ class SlowDiskTest {
         }
     }
 
-    private static Operation.Put put() {
-        return new Operation.Put(KEY, KEY, 0, false, false, false);
+    private static KvOperation.Put put() {
+        return new KvOperation.Put(KEY, KEY, 0, false, false, false);
     }
 
     /** Is handed an entry only once the disk has it. */
-    private final class SlowMachine implements ReplicatedMachine<List<Outcome>> {
+    private final class BlockingStateMachine implements ReplicatedStateMachine<List<CommandOutcome>> {
 
         @Override
-        public List<Outcome> apply(byte[] entry) {
+        public List<CommandOutcome> apply(byte[] entry) {
             written.countDown();
             try {
                 disk.await();
@@ -67,7 +67,7 @@ class SlowDiskTest {
         }
 
         @Override
-        public Frozen freeze() {
+        public FrozenState freeze() {
             return machine.freeze();
         }
 

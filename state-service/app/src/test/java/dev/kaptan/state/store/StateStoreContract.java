@@ -1,21 +1,21 @@
 package dev.kaptan.state.store;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.log.ReplicatedLog;
+import dev.kaptan.state.mvcc.CommandResult;
+import dev.kaptan.state.mvcc.KeyRange;
+import dev.kaptan.state.mvcc.KeyValue;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.mvcc.RangeSort;
+import dev.kaptan.state.mvcc.RequestRejectedException;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.mvcc.TxnComparison;
+import dev.kaptan.state.watch.WatchHub;
+import dev.kaptan.state.watch.WatchSubscriber;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.log.ReplicatedLog;
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.Comparison;
-import dev.kaptan.state.mvcc.KeyRange;
-import dev.kaptan.state.mvcc.KeyValue;
-import dev.kaptan.state.mvcc.Operation;
-import dev.kaptan.state.mvcc.Refused;
-import dev.kaptan.state.mvcc.Result;
-import dev.kaptan.state.mvcc.Sort;
-import dev.kaptan.state.watch.Subscriber;
-import dev.kaptan.state.watch.WatchHub;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,15 +38,15 @@ abstract class StateStoreContract {
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private WatchHub hub = new WatchHub();
-    private ReplicatedLog<List<Outcome>> log;
+    private ReplicatedLog<List<CommandOutcome>> log;
     private StateStore store;
 
     /** Opens the log over the test's disk, which is empty at first and kept between openings. */
-    protected abstract ReplicatedLog<List<Outcome>> open(StoreMachine machine) throws IOException;
+    protected abstract ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine machine) throws IOException;
 
     @BeforeEach
     void openStore() throws IOException {
-        var machine = new StoreMachine();
+        var machine = new StoreStateMachine();
         hub = new WatchHub();
         machine.listen(hub);
         log = open(machine);
@@ -69,9 +69,9 @@ abstract class StateStoreContract {
 
     @Test
     void throwsWhatTheStateForbidsAndGoesOn() {
-        assertThatExceptionOfType(Refused.class)
-                .isThrownBy(() -> store.execute(new Command.LeaseRevoke(7)))
-                .returns(Refused.Reason.LEASE_NOT_FOUND, Refused::reason);
+        assertThatExceptionOfType(RequestRejectedException.class)
+                .isThrownBy(() -> store.execute(new StoreCommand.LeaseRevoke(7)))
+                .returns(RequestRejectedException.Reason.LEASE_NOT_FOUND, RequestRejectedException::reason);
         assertThat(store.execute(put("a", "1")).revision()).isEqualTo(2);
     }
 
@@ -119,7 +119,7 @@ abstract class StateStoreContract {
             long revision = store.execute(put("a", "v")).revision();
             var due = subscriber.take();
             assertThat(due.upTo()).isGreaterThanOrEqualTo(revision);
-            assertThat(due.readings()).containsExactly(new Subscriber.Reading(watch, revision));
+            assertThat(due.readings()).containsExactly(new WatchSubscriber.PendingRead(watch, revision));
         }
         assertThat(subscriber.take().readings()).isEmpty();
         subscriber.close();
@@ -128,8 +128,8 @@ abstract class StateStoreContract {
 
     @Test
     void aRestartKeepsKeysRevisionsLeasesAndHistory() throws IOException {
-        store.execute(new Command.LeaseGrant(5, 60));
-        store.execute(new Operation.Put(bytes("l"), bytes("1"), 5, false, false, false));
+        store.execute(new StoreCommand.LeaseGrant(5, 60));
+        store.execute(new KvOperation.Put(bytes("l"), bytes("1"), 5, false, false, false));
         store.execute(put("a", "1"));
         log.snapshot();
         store.execute(put("a", "2"));
@@ -139,24 +139,24 @@ abstract class StateStoreContract {
         assertThat(get("a")).usingRecursiveComparison().isEqualTo(before);
         assertThat(text(get("a", 3).value())).isEqualTo("1");
         assertThat(store.read().leaseTtlSeconds(5)).isEqualTo(60);
-        store.execute(new Command.LeaseRevoke(5));
+        store.execute(new StoreCommand.LeaseRevoke(5));
         assertThat(store.read().range(query("l", 0)).entries()).isEmpty();
     }
 
     @Test
     void compactionForgetsTheOldAndKeepsTheNew() {
         LongStream.range(0, 10).forEach(i -> store.execute(put("a", "" + i)));
-        store.execute(new Command.Compact(8));
+        store.execute(new StoreCommand.Compact(8));
         assertThat(text(get("a", 8).value())).isEqualTo("6");
-        assertThatExceptionOfType(Refused.class)
+        assertThatExceptionOfType(RequestRejectedException.class)
                 .isThrownBy(() -> get("a", 7))
-                .returns(Refused.Reason.COMPACTED, Refused::reason);
-        assertThatExceptionOfType(Refused.class)
-                .isThrownBy(() -> store.execute(new Command.Compact(100)))
-                .returns(Refused.Reason.FUTURE_REVISION, Refused::reason);
+                .returns(RequestRejectedException.Reason.COMPACTED, RequestRejectedException::reason);
+        assertThatExceptionOfType(RequestRejectedException.class)
+                .isThrownBy(() -> store.execute(new StoreCommand.Compact(100)))
+                .returns(RequestRejectedException.Reason.FUTURE_REVISION, RequestRejectedException::reason);
     }
 
-    private void read(Subscriber subscriber, List<Long> seen) {
+    private void read(WatchSubscriber subscriber, List<Long> seen) {
         var due = subscriber.take();
         for (var reading : due.readings()) {
             for (long revision = reading.from(); revision <= due.upTo(); revision++) {
@@ -179,12 +179,12 @@ abstract class StateStoreContract {
             var current = get(key);
             var value = "" + (Integer.parseInt(text(current.value())) + 1);
             var unchanged =
-                    new Comparison(
+                    new TxnComparison(
                             KeyRange.single(bytes(key)),
-                            Comparison.Relation.EQUAL,
-                            new Comparison.Operand.ModRevision(current.modRevision()));
-            var txn = new Operation.Txn(List.of(unchanged), List.of(put(key, value)), List.of());
-            done = ((Result.Txn) store.execute(txn).result()).succeeded();
+                            TxnComparison.Relation.EQUAL,
+                            new TxnComparison.Operand.ModRevision(current.modRevision()));
+            var txn = new KvOperation.Txn(List.of(unchanged), List.of(put(key, value)), List.of());
+            done = ((CommandResult.Txn) store.execute(txn).result()).succeeded();
         }
     }
 
@@ -203,19 +203,19 @@ abstract class StateStoreContract {
         return store.read().range(query(key, revision)).entries().getFirst();
     }
 
-    private static Operation.Range query(String key, long revision) {
-        return new Operation.Range(
+    private static KvOperation.Range query(String key, long revision) {
+        return new KvOperation.Range(
                 KeyRange.single(bytes(key)),
                 0,
                 revision,
-                Sort.NONE,
+                RangeSort.NONE,
                 false,
                 false,
-                Operation.Bounds.NONE);
+                KvOperation.RevisionBounds.NONE);
     }
 
-    private static Operation.Put put(String key, String value) {
-        return new Operation.Put(bytes(key), bytes(value), 0, false, false, false);
+    private static KvOperation.Put put(String key, String value) {
+        return new KvOperation.Put(bytes(key), bytes(value), 0, false, false, false);
     }
 
     private static String text(byte[] bytes) {

@@ -7,10 +7,10 @@ import java.util.List;
 
 class StateStoreInMemoryTest extends StateStoreContract {
 
-    private final InMemoryLog.Disk disk = new InMemoryLog.Disk();
+    private final InMemoryLog.SimulatedDisk disk = new InMemoryLog.SimulatedDisk();
 
     @Override
-    protected ReplicatedLog<List<Outcome>> open(StoreMachine machine) {
+    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine machine) {
         return new InMemoryLog<>(machine, disk);
     }
 }

@@ -16,7 +16,7 @@ class StateStoreOnRatisTest extends StateStoreContract {
     @TempDir private Path directory;
 
     @Override
-    protected ReplicatedLog<List<Outcome>> open(StoreMachine machine) throws IOException {
+    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine machine) throws IOException {
         return new RatisLog<>(
                 new RatisSettings(
                         directory,

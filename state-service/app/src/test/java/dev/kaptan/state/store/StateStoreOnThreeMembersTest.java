@@ -1,7 +1,7 @@
 package dev.kaptan.state.store;
 
 import dev.kaptan.state.log.ReplicatedLog;
-import dev.kaptan.state.ratis.TestGroup;
+import dev.kaptan.state.ratis.TestRaftGroup;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -16,15 +16,15 @@ import java.util.List;
 class StateStoreOnThreeMembersTest extends StateStoreContract {
 
     @TempDir private Path directory;
-    private TestGroup<List<Outcome>, StoreMachine> group;
+    private TestRaftGroup<List<CommandOutcome>, StoreStateMachine> group;
 
     @Override
-    protected ReplicatedLog<List<Outcome>> open(StoreMachine machine) throws IOException {
+    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine machine) throws IOException {
         if (group == null) {
-            group = new TestGroup<>(directory, 32 << 20, StoreMachine::new);
+            group = new TestRaftGroup<>(directory, 32 << 20, StoreStateMachine::new);
             group.know("a", "b", "c");
-            group.open("b", new StoreMachine());
-            group.open("c", new StoreMachine());
+            group.open("b", new StoreStateMachine());
+            group.open("c", new StoreStateMachine());
         }
         return group.open("a", machine);
     }

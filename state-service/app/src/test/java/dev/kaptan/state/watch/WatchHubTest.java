@@ -1,13 +1,13 @@
 package dev.kaptan.state.watch;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.mvcc.KeyRange;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.mvcc.MvccStore;
+import dev.kaptan.state.mvcc.StoreCommand;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.KeyRange;
-import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.mvcc.Operation;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class WatchHubTest {
     private static final byte[] KEY = bytes("k");
 
     private final WatchHub hub = new WatchHub();
-    private final Subscriber subscriber = hub.subscribe(() -> {});
+    private final WatchSubscriber subscriber = hub.subscribe(() -> {});
     private final MvccStore store = new MvccStore();
 
     @BeforeEach
@@ -36,18 +36,18 @@ class WatchHubTest {
         write(store, 4);
         var due = subscriber.take();
         assertThat(due.upTo()).isEqualTo(4);
-        assertThat(due.readings()).containsExactly(new Subscriber.Reading(now, 3));
+        assertThat(due.readings()).containsExactly(new WatchSubscriber.PendingRead(now, 3));
         write(store, 6);
         assertThat(subscriber.take().readings())
                 .containsExactlyInAnyOrder(
-                        new Subscriber.Reading(now, 5), new Subscriber.Reading(later, 5));
+                        new WatchSubscriber.PendingRead(now, 5), new WatchSubscriber.PendingRead(later, 5));
         assertThat(other).isNotNull();
     }
 
     @Test
     void aPastThatIsKeptIsDueAtOnce() {
         var past = subscriber.watch(KeyRange.single(KEY), 2);
-        assertThat(subscriber.take().readings()).containsExactly(new Subscriber.Reading(past, 2));
+        assertThat(subscriber.take().readings()).containsExactly(new WatchSubscriber.PendingRead(past, 2));
         assertThat(subscriber.take().readings()).isEmpty();
     }
 
@@ -62,7 +62,7 @@ class WatchHubTest {
         assertThat(due.readings())
                 .as("revisions 5 to 9 came all at once, and would be missed")
                 .isEqualTo(
-                        List.of(new Subscriber.Reading(now, 3), new Subscriber.Reading(ahead, 5)));
+                        List.of(new WatchSubscriber.PendingRead(now, 3), new WatchSubscriber.PendingRead(ahead, 5)));
     }
 
     /** As one batch of commands does that a plan carries out. */
@@ -72,19 +72,19 @@ class WatchHubTest {
         var other = subscriber.watch(KeyRange.single(bytes("other")), 0);
         var plan = store.plan();
         for (int i = 0; i < 3; i++) {
-            plan.execute(new Operation.Put(KEY, KEY, 0, false, false, false));
+            plan.execute(new KvOperation.Put(KEY, KEY, 0, false, false, false));
         }
-        plan.execute(new Command.Compact(5));
+        plan.execute(new StoreCommand.Compact(5));
         store.publish(plan);
         hub.applied(store, store.revision());
         assertThat(subscriber.take().readings())
                 .containsExactlyInAnyOrder(
-                        new Subscriber.Reading(watch, 3), new Subscriber.Reading(other, 3));
+                        new WatchSubscriber.PendingRead(watch, 3), new WatchSubscriber.PendingRead(other, 3));
     }
 
     private void write(MvccStore target, long upTo) {
         while (target.revision() < upTo) {
-            target.apply(new Operation.Put(KEY, KEY, 0, false, false, false));
+            target.apply(new KvOperation.Put(KEY, KEY, 0, false, false, false));
         }
         hub.applied(target, target.revision());
     }

@@ -7,8 +7,8 @@ import org.springframework.data.relational.core.mapping.Table;
 /** A command that every instance hears of. */
 @Table("announcement")
 record AnnouncementRow(
-        @Id @Embedded(onEmpty = Embedded.OnEmpty.USE_NULL) Place place, byte[] command) {
+        @Id @Embedded(onEmpty = Embedded.OnEmpty.USE_NULL) AnnouncementId place, byte[] command) {
 
     /** Which entry it belongs to, and after how many of the same. */
-    record Place(long batch, int ordinal) {}
+    record AnnouncementId(long batch, int ordinal) {}
 }

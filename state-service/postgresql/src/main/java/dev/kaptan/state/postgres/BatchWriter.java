@@ -1,9 +1,9 @@
 package dev.kaptan.state.postgres;
 
-import dev.kaptan.state.mvcc.Event;
-import dev.kaptan.state.mvcc.Plan;
-import dev.kaptan.state.mvcc.Plan.LeaseChange;
-import dev.kaptan.state.store.Planned;
+import dev.kaptan.state.mvcc.KeyEvent;
+import dev.kaptan.state.mvcc.StagedChanges;
+import dev.kaptan.state.mvcc.StagedChanges.LeaseChange;
+import dev.kaptan.state.store.StagedBatch;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.PreparedStatementCallback;
@@ -38,17 +38,17 @@ final class BatchWriter {
             """;
 
     private final JdbcTemplate jdbc;
-    private final LeaseRows leases;
-    private final Administrations administrations;
-    private final Announcements announcements;
+    private final LeaseRepository leases;
+    private final AdminStateRepository administrations;
+    private final AnnouncementRepository announcements;
     private final String channel;
     private final long lock;
 
-    BatchWriter(Database database) {
+    BatchWriter(PostgresDatabase database) {
         this.jdbc = database.jdbc();
-        this.leases = database.repository(LeaseRows.class);
-        this.administrations = database.repository(Administrations.class);
-        this.announcements = database.repository(Announcements.class);
+        this.leases = database.repository(LeaseRepository.class);
+        this.administrations = database.repository(AdminStateRepository.class);
+        this.announcements = database.repository(AnnouncementRepository.class);
         this.channel = database.channel();
         this.lock = database.lock("append");
     }
@@ -72,7 +72,7 @@ final class BatchWriter {
         return newest;
     }
 
-    void write(BatchRow batch, Planned planned) {
+    void write(BatchRow batch, StagedBatch planned) {
         var plan = planned.plan();
         PreparedStatementCallback<Boolean> callback =
                 statement -> {
@@ -91,7 +91,7 @@ final class BatchWriter {
         }
     }
 
-    private void writeLeases(BatchRow batch, Plan plan) {
+    private void writeLeases(BatchRow batch, StagedChanges plan) {
         for (var change : plan.leaseChanges()) {
             switch (change) {
                 case LeaseChange.Granted(long id, long ttl) -> leases.grant(id, ttl, batch.index());
@@ -111,19 +111,19 @@ final class BatchWriter {
         }
     }
 
-    private void fill(PreparedStatement statement, BatchRow batch, List<List<Event>> revisions)
+    private void fill(PreparedStatement statement, BatchRow batch, List<List<KeyEvent>> revisions)
             throws SQLException {
         statement.setLong(1, batch.index());
         statement.setObject(2, batch.id());
         statement.setLong(3, batch.revision());
         statement.setLong(4, batch.compacted());
-        new Columns(revisions).setInto(statement, 5);
+        new ColumnArrays(revisions).setInto(statement, 5);
         statement.setString(14, channel);
         statement.setString(15, "" + batch.index());
     }
 
     /** The rows of some revisions, turned into an array for each column. */
-    private static final class Columns {
+    private static final class ColumnArrays {
 
         private final Long[] revisions;
         private final Integer[] ordinals;
@@ -135,7 +135,7 @@ final class BatchWriter {
         private final Boolean[] deletions;
         private final Long[] superseded;
 
-        Columns(List<List<Event>> events) {
+        ColumnArrays(List<List<KeyEvent>> events) {
             int rows = events.stream().mapToInt(List::size).sum();
             revisions = new Long[rows];
             ordinals = new Integer[rows];
@@ -154,7 +154,7 @@ final class BatchWriter {
             }
         }
 
-        private void set(int row, int ordinal, Event event) {
+        private void set(int row, int ordinal, KeyEvent event) {
             var entry = event.entry();
             var previous = event.previous();
             revisions[row] = entry.modRevision();
@@ -164,7 +164,7 @@ final class BatchWriter {
             createRevisions[row] = entry.createRevision();
             versions[row] = entry.version();
             leases[row] = entry.lease();
-            deletions[row] = event instanceof Event.Delete;
+            deletions[row] = event instanceof KeyEvent.Delete;
             superseded[row] = previous == null ? 0 : previous.modRevision();
         }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.state.postgres;
 
-import dev.kaptan.state.log.LogException;
+import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,17 +53,17 @@ final class DatabaseRetry {
 
     void requireOpen() {
         if (closed) {
-            throw LogException.stopped(new IllegalStateException("closed"));
+            throw ReplicatedLogException.stopped(new IllegalStateException("closed"));
         }
     }
 
-    private LogException giveUp(RuntimeException cause) {
+    private ReplicatedLogException giveUp(RuntimeException cause) {
         if (!exhausted) {
             LOG.warn("the database does not answer: {}", cause.getMessage());
         }
         exhausted = true;
         requireOpen();
-        return LogException.noLeader(cause);
+        return ReplicatedLogException.noLeader(cause);
     }
 
     private static void pause() {
@@ -71,7 +71,7 @@ final class DatabaseRetry {
             Thread.sleep(PAUSE_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw LogException.stopped(e);
+            throw ReplicatedLogException.stopped(e);
         }
     }
 }

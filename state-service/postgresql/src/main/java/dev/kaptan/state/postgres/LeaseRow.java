@@ -1,6 +1,6 @@
 package dev.kaptan.state.postgres;
 
-import dev.kaptan.state.mvcc.Plan.LeaseChange;
+import dev.kaptan.state.mvcc.StagedChanges.LeaseChange;
 
 import org.springframework.data.annotation.Id;
 import org.springframework.data.relational.core.mapping.Table;

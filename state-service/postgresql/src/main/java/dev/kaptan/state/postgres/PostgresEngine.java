@@ -1,7 +1,7 @@
 package dev.kaptan.state.postgres;
 
-import dev.kaptan.state.node.Engine;
-import dev.kaptan.state.store.StoreMachine;
+import dev.kaptan.state.node.StorageEngine;
+import dev.kaptan.state.store.StoreStateMachine;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.TransactionException;
@@ -10,15 +10,15 @@ import java.io.IOException;
 import java.sql.SQLException;
 
 /** One of any number of instances on a PostgreSQL schema; it keeps nothing on this machine. */
-public record PostgresEngine(PostgresSettings settings) implements Engine {
+public record PostgresEngine(PostgresSettings settings) implements StorageEngine {
 
     /** Throws {@link DatabaseException} where the database cannot be used. */
     @Override
-    public Running start(StoreMachine machine) throws IOException {
+    public RunningEngine start(StoreStateMachine machine) throws IOException {
         var database = open();
         try {
             var log = new PostgresLog(database, machine);
-            return new Running(log, log.leases(), log::close);
+            return new RunningEngine(log, log.leases(), log::close);
         } catch (SQLException | DataAccessException | TransactionException e) {
             database.close();
             throw new DatabaseException(e);
@@ -28,9 +28,9 @@ public record PostgresEngine(PostgresSettings settings) implements Engine {
         }
     }
 
-    private Database open() throws DatabaseException {
+    private PostgresDatabase open() throws DatabaseException {
         try {
-            return new Database(settings);
+            return new PostgresDatabase(settings);
         } catch (RuntimeException e) {
             // Pool, migration and repositories have each their own exceptions for it.
             throw new DatabaseException(e);

@@ -1,12 +1,12 @@
 package dev.kaptan.state.postgres;
 
 import dev.kaptan.service.concurrent.CoalescedCall;
-import dev.kaptan.state.lease.Leases;
+import dev.kaptan.state.lease.LeaseTracker;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.Membership;
 import dev.kaptan.state.log.ReplicatedLog;
-import dev.kaptan.state.store.Outcome;
-import dev.kaptan.state.store.StoreMachine;
+import dev.kaptan.state.store.CommandOutcome;
+import dev.kaptan.state.store.StoreStateMachine;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,20 +24,20 @@ import java.util.concurrent.locks.ReentrantLock;
  * The log of one instance among those that share a schema. What the tables say is the truth; the
  * store in the heap follows.
  */
-final class PostgresLog implements ReplicatedLog<List<Outcome>> {
+final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresLog.class);
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(10);
 
-    private final Database database;
-    private final Batches batches;
-    private final Replica replica;
+    private final PostgresDatabase database;
+    private final BatchRepository batches;
+    private final InMemoryReplica replica;
     private final DatabaseRetry retry;
-    private final Appender appender;
+    private final BatchAppender appender;
     private final CoalescedCall<BatchRow> newest;
-    private final Sweeper sweeper;
-    private final LeaseTable leases;
-    private final Session session;
+    private final RowSweeper sweeper;
+    private final PostgresLeaseTracker leases;
+    private final InstanceSession session;
     private final Thread sweeping;
 
     /**
@@ -47,23 +47,23 @@ final class PostgresLog implements ReplicatedLog<List<Outcome>> {
     private final ReentrantLock turn = new ReentrantLock();
 
     /** Loads what the tables hold, and joins the instances. */
-    PostgresLog(Database database, StoreMachine machine) throws SQLException, NameTakenException {
+    PostgresLog(PostgresDatabase database, StoreStateMachine machine) throws SQLException, DuplicateInstanceNameException {
         this.database = database;
-        this.batches = database.repository(Batches.class);
-        this.replica = new Replica(machine, database);
+        this.batches = database.repository(BatchRepository.class);
+        this.replica = new InMemoryReplica(machine, database);
         this.retry = new DatabaseRetry(database.settings().requestTimeout());
-        this.appender = new Appender(database, replica, retry);
+        this.appender = new BatchAppender(database, replica, retry);
         this.newest = CoalescedCall.ofBlocking(batches::newest);
-        this.sweeper = new Sweeper(database);
-        this.leases = new LeaseTable(database, this, replica, retry);
-        this.session = new Session(database, this::follow);
+        this.sweeper = new RowSweeper(database);
+        this.leases = new PostgresLeaseTracker(database, this, replica, retry);
+        this.session = new InstanceSession(database, this::follow);
         catchUp();
         session.join();
         this.sweeping = Thread.ofVirtual().name("state-sweeper").start(this::sweepNowAndThen);
     }
 
     @Override
-    public List<Outcome> append(byte[] entry) {
+    public List<CommandOutcome> append(byte[] entry) {
         turn.lock();
         try {
             return appender.append(entry);
@@ -73,7 +73,7 @@ final class PostgresLog implements ReplicatedLog<List<Outcome>> {
     }
 
     @Override
-    public CompletableFuture<List<Outcome>> submit(byte[] entry) {
+    public CompletableFuture<List<CommandOutcome>> submit(byte[] entry) {
         return CompletableFuture.supplyAsync(() -> append(entry), Thread::startVirtualThread);
     }
 
@@ -153,7 +153,7 @@ final class PostgresLog implements ReplicatedLog<List<Outcome>> {
         database.close();
     }
 
-    Leases leases() {
+    LeaseTracker leases() {
         return leases;
     }
 

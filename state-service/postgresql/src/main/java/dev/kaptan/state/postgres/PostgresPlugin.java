@@ -1,17 +1,17 @@
 package dev.kaptan.state.postgres;
 
-import dev.kaptan.state.EnginePlugin;
 import dev.kaptan.state.InvalidSettingException;
 import dev.kaptan.state.StateProperties;
-import dev.kaptan.state.node.Engine;
-import dev.kaptan.state.store.StoreMachine;
+import dev.kaptan.state.StorageEnginePlugin;
+import dev.kaptan.state.node.StorageEngine;
+import dev.kaptan.state.store.StoreStateMachine;
 
 import org.springframework.boot.context.properties.bind.Binder;
 
 import java.io.IOException;
 
 /** Selected by {@code kaptan.state.engine=postgresql}. */
-public final class PostgresPlugin implements EnginePlugin {
+public final class PostgresPlugin implements StorageEnginePlugin {
 
     @Override
     public String name() {
@@ -19,7 +19,7 @@ public final class PostgresPlugin implements EnginePlugin {
     }
 
     @Override
-    public Engine engine(StateProperties properties, Binder binder) {
+    public StorageEngine engine(StateProperties properties, Binder binder) {
         var database = binder.bindOrCreate("kaptan.state.postgresql", PostgresProperties.class);
         var engine = new PostgresEngine(settings(properties, database));
         return machine -> start(engine, machine);
@@ -37,7 +37,7 @@ public final class PostgresPlugin implements EnginePlugin {
                 database.pollInterval());
     }
 
-    private static Engine.Running start(PostgresEngine engine, StoreMachine machine)
+    private static StorageEngine.RunningEngine start(PostgresEngine engine, StoreStateMachine machine)
             throws IOException {
         try {
             return engine.start(machine);
@@ -46,7 +46,7 @@ public final class PostgresPlugin implements EnginePlugin {
                     "postgresql.url",
                     e.getMessage() + "; start the database or mend url, username, password",
                     e);
-        } catch (NameTakenException e) {
+        } catch (DuplicateInstanceNameException e) {
             throw new InvalidSettingException(
                     "name", e.getMessage() + "; give every instance a name of its own", e);
         }

@@ -1,6 +1,6 @@
 package dev.kaptan.state.postgres;
 
-import dev.kaptan.state.mvcc.Change;
+import dev.kaptan.state.mvcc.KeyChange;
 import dev.kaptan.state.mvcc.KeyValue;
 
 import org.springframework.data.annotation.Id;
@@ -10,7 +10,7 @@ import org.springframework.data.relational.core.mapping.Table;
 /** A change of a key. */
 @Table("revision")
 record RevisionRow(
-        @Id @Embedded(onEmpty = Embedded.OnEmpty.USE_NULL) Place place,
+        @Id @Embedded(onEmpty = Embedded.OnEmpty.USE_NULL) RevisionId place,
         byte[] key,
         byte[] value,
         long createRevision,
@@ -20,12 +20,12 @@ record RevisionRow(
         long supersedes) {
 
     /** Which revision it belongs to, and after how many of the same. */
-    record Place(long revision, int ordinal) {}
+    record RevisionId(long revision, int ordinal) {}
 
-    Change change() {
+    KeyChange change() {
         return deleted
-                ? Change.deletion(key, place.revision())
-                : Change.put(
+                ? KeyChange.deletion(key, place.revision())
+                : KeyChange.put(
                         new KeyValue(key, value, createRevision, place.revision(), version, lease));
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.state.postgres;
 
+import dev.kaptan.state.log.ReplicatedLogException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.log.LogException;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,10 +37,10 @@ class DatabaseLossIT {
     @Test
     void nothingAcknowledgedIsLostAndNothingRefusedAppears() throws Exception {
         try (var server = PostgresServer.start();
-                var a = Instance.start(impatient(server, "a"));
-                var b = Instance.start(impatient(server, "b"));
-                var atA = new Watcher(a);
-                var atB = new Watcher(b)) {
+                var a = TestStoreInstance.start(impatient(server, "a"));
+                var b = TestStoreInstance.start(impatient(server, "b"));
+                var atA = new EventCollector(a);
+                var atB = new EventCollector(b)) {
             var writers = new ArrayList<Future<?>>();
             try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 for (int client = 0; client < CLIENTS; client++) {
@@ -68,17 +68,17 @@ class DatabaseLossIT {
     @Test
     void whileItIsAwayOnlyWhatMayBeOldIsReadAndAfterwardsAllIsWell() throws Exception {
         try (var server = PostgresServer.start();
-                var a = Instance.start(impatient(server, "a"))) {
+                var a = TestStoreInstance.start(impatient(server, "a"))) {
             a.put("k", "1");
             server.kill();
-            assertThatExceptionOfType(LogException.class).isThrownBy(() -> a.put("k", "2"));
-            assertThatExceptionOfType(LogException.class)
+            assertThatExceptionOfType(ReplicatedLogException.class).isThrownBy(() -> a.put("k", "2"));
+            assertThatExceptionOfType(ReplicatedLogException.class)
                     .isThrownBy(() -> a.store().read())
-                    .returns(LogException.Reason.NO_LEADER, LogException::reason);
-            assertThatExceptionOfType(LogException.class)
+                    .returns(ReplicatedLogException.Reason.NO_LEADER, ReplicatedLogException::reason);
+            assertThatExceptionOfType(ReplicatedLogException.class)
                     .isThrownBy(() -> a.leases().remainingSeconds(1));
             assertThat(a.leases().expired()).isEmpty();
-            assertThat(Instance.entries(a.store().readLocally(), "k")).hasSize(1);
+            assertThat(TestStoreInstance.entries(a.store().readLocally(), "k")).hasSize(1);
             InstancesIT.await(() -> a.log().status().leader() == 0);
             server.startAgain();
             InstancesIT.await(() -> a.log().status().isLeader());
@@ -88,32 +88,32 @@ class DatabaseLossIT {
     }
 
     /** Whether it has a connection again: the other one's writes may have been enough. */
-    private static boolean reads(Instance instance) {
+    private static boolean reads(TestStoreInstance instance) {
         try {
             instance.store().read();
             return true;
-        } catch (LogException notYet) {
+        } catch (ReplicatedLogException notYet) {
             return false;
         }
     }
 
-    private void write(Instance instance, String client) {
+    private void write(TestStoreInstance instance, String client) {
         for (int i = 0; !enough; i++) {
             var key = client + "/" + i;
             try {
                 acknowledged.put(key, instance.put(key, "v"));
-            } catch (LogException e) {
-                (e.reason() == LogException.Reason.NO_LEADER ? refused : unknown).add(key);
+            } catch (ReplicatedLogException e) {
+                (e.reason() == ReplicatedLogException.Reason.NO_LEADER ? refused : unknown).add(key);
             }
         }
     }
 
-    private void assertHistory(Instance a, Watcher atA, Instance b, Watcher atB) throws Exception {
+    private void assertHistory(TestStoreInstance a, EventCollector atA, TestStoreInstance b, EventCollector atB) throws Exception {
         var view = a.store().read();
         b.store().read();
         var present = new HashSet<String>();
-        for (var entry : Instance.entries(view, "c")) {
-            var key = Instance.text(entry.key());
+        for (var entry : TestStoreInstance.entries(view, "c")) {
+            var key = TestStoreInstance.text(entry.key());
             present.add(key);
             var revision = acknowledged.get(key);
             if (revision == null) {

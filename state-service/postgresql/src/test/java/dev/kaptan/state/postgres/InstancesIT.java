@@ -1,18 +1,18 @@
 package dev.kaptan.state.postgres;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.auth.AuthChange;
+import dev.kaptan.state.mvcc.Alarms;
+import dev.kaptan.state.mvcc.KeyRange;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.mvcc.RequestRejectedException;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.store.CommandOutcome;
+import dev.kaptan.state.store.StoreStateMachine;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.auth.AuthChange;
-import dev.kaptan.state.mvcc.Alarms;
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.KeyRange;
-import dev.kaptan.state.mvcc.Operation;
-import dev.kaptan.state.mvcc.Refused;
-import dev.kaptan.state.store.Outcome;
-import dev.kaptan.state.store.StoreMachine;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -39,19 +39,19 @@ class InstancesIT {
     private static final int WRITES = 200;
 
     private final String schema = PostgresServer.newSchema();
-    private final List<Instance> started = new ArrayList<>();
+    private final List<TestStoreInstance> started = new ArrayList<>();
 
     @AfterEach
     void stop() {
-        started.forEach(Instance::close);
+        started.forEach(TestStoreInstance::close);
     }
 
     @Test
     void watchesOnAnyInstanceSeeAllWritesInOrderExactlyOnce() throws Exception {
         var a = start("a");
         var b = start("b");
-        try (var atA = new Watcher(a);
-                var atB = new Watcher(b)) {
+        try (var atA = new EventCollector(a);
+                var atB = new EventCollector(b)) {
             inParallel(() -> putMany(a, "a"), () -> putMany(b, "b"), () -> putMany(b, "c"));
             await(() -> atA.seen().size() == 3 * WRITES && atB.seen().size() == 3 * WRITES);
             assertThat(atA.seen()).isEqualTo(atB.seen());
@@ -71,7 +71,7 @@ class InstancesIT {
             long revision = writer.put("k", "" + i);
             var read = reader.store().read();
             assertThat(read.revision()).isGreaterThanOrEqualTo(revision);
-            assertThat(Instance.text(Instance.entries(read, "k").getFirst().value()))
+            assertThat(TestStoreInstance.text(TestStoreInstance.entries(read, "k").getFirst().value()))
                     .isEqualTo("" + i);
         }
     }
@@ -79,7 +79,7 @@ class InstancesIT {
     @Test
     void pollingFindsEntriesWithoutANotification() throws Exception {
         var a = start("a");
-        try (var watcher = new Watcher(a)) {
+        try (var watcher = new EventCollector(a)) {
             a.put("k", "1");
             try (var connection = PostgresServer.shared().connect(schema);
                     var statement = connection.createStatement()) {
@@ -103,7 +103,7 @@ class InstancesIT {
             assertThat(instance.put("from/" + instance.log().status().self().name(), "1"))
                     .isPositive();
         }
-        assertThat(Instance.entries(starting.getFirst().store().read(), "from/")).hasSize(4);
+        assertThat(TestStoreInstance.entries(starting.getFirst().store().read(), "from/")).hasSize(4);
         await(() -> starting.getFirst().log().status().members().size() == 4);
     }
 
@@ -123,7 +123,7 @@ class InstancesIT {
     @Test
     void aNameIsForOneInstance() throws Exception {
         start("a");
-        assertThatExceptionOfType(NameTakenException.class)
+        assertThatExceptionOfType(DuplicateInstanceNameException.class)
                 .isThrownBy(() -> start("a"))
                 .withMessage("another instance goes by the name 'a'");
     }
@@ -132,7 +132,7 @@ class InstancesIT {
     void aSessionThatIsCutOffIsReplacedAndMissesNothing() throws Exception {
         var a = start("a");
         var b = start("b");
-        try (var watcher = new Watcher(b)) {
+        try (var watcher = new EventCollector(b)) {
             for (int round = 1; round <= 5; round++) {
                 a.put("k", "" + round);
                 cutOff("b");
@@ -147,7 +147,7 @@ class InstancesIT {
     void leasesCanBeRenewedOnAnyInstanceAndExpireOtherwise() throws Exception {
         var leader = start("a");
         var other = start("b");
-        other.store().execute(new Command.LeaseGrant(7, 5));
+        other.store().execute(new StoreCommand.LeaseGrant(7, 5));
         other.put("leased", "1", 7);
         for (int i = 0; i < 20; i++) {
             assertThat(other.leases().keepAlive(7)).isEqualTo(5);
@@ -157,8 +157,8 @@ class InstancesIT {
         assertThat(leader.leases().remainingSeconds(7)).isBetween(0L, 5L);
         await(() -> leader.leases().expired().equals(List.of(7L)));
         assertThat(other.leases().keepAlive(7)).as("it is over").isNull();
-        leader.store().execute(new Command.LeaseRevoke(7));
-        assertThat(Instance.entries(other.store().read(), "leased")).isEmpty();
+        leader.store().execute(new StoreCommand.LeaseRevoke(7));
+        assertThat(TestStoreInstance.entries(other.store().read(), "leased")).isEmpty();
         assertThat(other.leases().remainingSeconds(7)).isNull();
         assertThat(leader.leases().expired()).isEmpty();
     }
@@ -168,7 +168,7 @@ class InstancesIT {
         var a = start("a");
         var b = start("b");
         for (long id = 1; id <= 50; id++) {
-            a.store().execute(new Command.LeaseGrant(id, 60));
+            a.store().execute(new StoreCommand.LeaseGrant(id, 60));
             assertThat(b.leases().keepAlive(id)).isEqualTo(60);
         }
         assertThat(b.leases().keepAlive(99)).isNull();
@@ -181,16 +181,16 @@ class InstancesIT {
             a.put("k" + i % 10, "" + i);
         }
         var doomed = new KeyRange(bytes("k5"), bytes("k6"));
-        a.store().execute(new Operation.Delete(doomed, false));
+        a.store().execute(new KvOperation.Delete(doomed, false));
         long compacted = a.put("last", "1");
-        var before = Instance.entries(a.store().read(), "");
-        a.store().execute(new Command.Compact(compacted));
+        var before = TestStoreInstance.entries(a.store().read(), "");
+        a.store().execute(new StoreCommand.Compact(compacted));
         a.log().snapshot();
         assertThat(count("revision")).as("nine keys and the last").isEqualTo(10);
-        assertThatExceptionOfType(Refused.class)
+        assertThatExceptionOfType(RequestRejectedException.class)
                 .isThrownBy(() -> a.store().local().events(compacted - 1, event -> {}));
         var fresh = start("fresh");
-        assertThat(Instance.entries(fresh.store().readLocally(), ""))
+        assertThat(TestStoreInstance.entries(fresh.store().readLocally(), ""))
                 .usingRecursiveComparison()
                 .isEqualTo(before);
         assertThat(fresh.content()).isEqualTo(a.content());
@@ -200,13 +200,13 @@ class InstancesIT {
     void anInstanceThatMissedACompactionReloads() throws Exception {
         var a = start("a");
         var settings = PostgresServer.shared().settings(schema, "late");
-        var database = new Database(settings);
-        var machine = new StoreMachine();
-        var replica = new Replica(machine, database);
+        var database = new PostgresDatabase(settings);
+        var machine = new StoreStateMachine();
+        var replica = new InMemoryReplica(machine, database);
         Runnable catchUp =
                 () ->
                         database.read(() -> {
-                            replica.catchUp(database.repository(Batches.class).newest());
+                            replica.catchUp(database.repository(BatchRepository.class).newest());
                             return true;
                         });
         a.put("k", "1");
@@ -216,31 +216,31 @@ class InstancesIT {
         catchUp.run();
         assertThat(machine.store()).isSameAs(first);
         a.put("k", "3");
-        a.store().execute(new Command.Compact(a.put("k", "4")));
+        a.store().execute(new StoreCommand.Compact(a.put("k", "4")));
         a.log().snapshot();
         a.put("k", "5");
         catchUp.run();
         assertThat(machine.store()).isNotSameAs(first);
-        assertThat(Instance.entries(machine.store().view(), "k").getFirst().version()).isEqualTo(5);
+        assertThat(TestStoreInstance.entries(machine.store().view(), "k").getFirst().version()).isEqualTo(5);
         database.close();
     }
 
     @Test
     void usersAlarmsAndTokensOfOneAreKnownToAll() throws Exception {
         var a = start("a");
-        var heard = new Instance.Heard();
-        var b = Instance.start(PostgresServer.shared().settings(schema, "b"), heard);
+        var heard = new TestStoreInstance.RecordingListener();
+        var b = TestStoreInstance.start(PostgresServer.shared().settings(schema, "b"), heard);
         started.add(b);
-        var alarm = new Alarms.Alarm(7, Alarms.Kind.NO_SPACE);
+        var alarm = new Alarms.Alarm(7, Alarms.AlarmKind.NO_SPACE);
         var commands =
                 List.of(
-                        new Command.ChangeAuth(new AuthChange.AddUser("root", "hash")),
-                        new Command.ChangeAuth(new AuthChange.AddRole("root")),
-                        new Command.ChangeAuth(new AuthChange.GrantRole("root", "root")),
-                        new Command.ChangeAuth(new AuthChange.Enable()),
-                        new Command.SetAlarm(alarm, true));
+                        new StoreCommand.ChangeAuth(new AuthChange.AddUser("root", "hash")),
+                        new StoreCommand.ChangeAuth(new AuthChange.AddRole("root")),
+                        new StoreCommand.ChangeAuth(new AuthChange.GrantRole("root", "root")),
+                        new StoreCommand.ChangeAuth(new AuthChange.Enable()),
+                        new StoreCommand.SetAlarm(alarm, true));
         commands.forEach(a.store()::execute);
-        var token = new Command.IssueToken("root", "secret", a.store().read().auth().revision(), 1);
+        var token = new StoreCommand.IssueToken("root", "secret", a.store().read().auth().revision(), 1);
         a.store().execute(token);
         b.log().barrier();
         assertThat(heard.commands()).containsAll(commands).endsWith(token);
@@ -254,8 +254,8 @@ class InstancesIT {
     void aRefusalIsAnsweredAndWritesNothing() throws Exception {
         var a = start("a");
         long entries = count("batch");
-        assertThatExceptionOfType(Refused.class)
-                .isThrownBy(() -> a.store().execute(new Command.LeaseRevoke(1)));
+        assertThatExceptionOfType(RequestRejectedException.class)
+                .isThrownBy(() -> a.store().execute(new StoreCommand.LeaseRevoke(1)));
         assertThat(count("batch")).isEqualTo(entries);
     }
 
@@ -280,15 +280,15 @@ class InstancesIT {
         }
     }
 
-    private Instance start(String name) throws IOException {
-        var instance = Instance.start(PostgresServer.shared().settings(schema, name));
+    private TestStoreInstance start(String name) throws IOException {
+        var instance = TestStoreInstance.start(PostgresServer.shared().settings(schema, name));
         synchronized (started) {
             started.add(instance);
         }
         return instance;
     }
 
-    private static Outcome putMany(Instance instance, String prefix) {
+    private static CommandOutcome putMany(TestStoreInstance instance, String prefix) {
         IntStream.range(0, WRITES).forEach(i -> instance.put(prefix + i % 7, "" + i));
         return null;
     }

@@ -18,11 +18,11 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
-@ExtendWith(NeedsPostgres.Condition.class)
+@ExtendWith(NeedsPostgres.PostgresAvailableCondition.class)
 public @interface NeedsPostgres {
 
     /** Starts the server that most tests share. */
-    final class Condition implements ExecutionCondition {
+    final class PostgresAvailableCondition implements ExecutionCondition {
 
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

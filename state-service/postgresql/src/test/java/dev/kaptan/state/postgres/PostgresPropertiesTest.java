@@ -1,11 +1,11 @@
 package dev.kaptan.state.postgres;
 
+import dev.kaptan.state.InvalidSettingException;
+import dev.kaptan.state.StateProperties;
+import dev.kaptan.state.StorageEnginePlugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.EnginePlugin;
-import dev.kaptan.state.InvalidSettingException;
-import dev.kaptan.state.StateProperties;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +23,7 @@ class PostgresPropertiesTest {
 
     @Test
     void theStateServiceFindsTheEngineByItsName() {
-        assertThat(EnginePlugin.named("postgresql")).isInstanceOf(PostgresPlugin.class);
+        assertThat(StorageEnginePlugin.named("postgresql")).isInstanceOf(PostgresPlugin.class);
     }
 
     @Test

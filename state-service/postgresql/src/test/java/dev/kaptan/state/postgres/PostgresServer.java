@@ -1,9 +1,9 @@
 package dev.kaptan.state.postgres;
 
+import dev.kaptan.state.FreePort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 
-import dev.kaptan.state.FreePort;
 
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
@@ -47,15 +47,15 @@ public final class PostgresServer implements AutoCloseable {
 
     /** The server that tests share, each with schemas of its own; it ends with the JVM. */
     public static PostgresServer shared() {
-        return Shared.SERVER;
+        return SharedServerHolder.SERVER;
     }
 
     /** Why there is none, null if there is. */
     static String problem() {
-        return Shared.PROBLEM;
+        return SharedServerHolder.PROBLEM;
     }
 
-    private static final class Shared {
+    private static final class SharedServerHolder {
         private static final PostgresServer SERVER;
         private static final String PROBLEM;
 

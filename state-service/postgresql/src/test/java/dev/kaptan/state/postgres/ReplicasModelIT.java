@@ -1,17 +1,17 @@
 package dev.kaptan.state.postgres;
 
+import dev.kaptan.state.mvcc.Alarms;
+import dev.kaptan.state.mvcc.KeyRange;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.mvcc.MvccStore;
+import dev.kaptan.state.mvcc.RangeSort;
+import dev.kaptan.state.mvcc.RequestRejectedException;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.mvcc.TxnComparison;
+import dev.kaptan.state.store.CommandOutcome;
+import dev.kaptan.state.store.StoreStateMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.mvcc.Alarms;
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.Comparison;
-import dev.kaptan.state.mvcc.KeyRange;
-import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.mvcc.Operation;
-import dev.kaptan.state.mvcc.Refused;
-import dev.kaptan.state.mvcc.Sort;
-import dev.kaptan.state.store.Outcome;
-import dev.kaptan.state.store.StoreMachine;
 
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -43,8 +43,8 @@ class ReplicasModelIT {
         System.out.println("seed: -Dkaptan.seed=" + seed);
         var alone = new MvccStore();
         var server = PostgresServer.shared();
-        try (var a = Instance.start(server.settings(schema, "a"));
-                var b = Instance.start(server.settings(schema, "b"))) {
+        try (var a = TestStoreInstance.start(server.settings(schema, "a"));
+                var b = TestStoreInstance.start(server.settings(schema, "b"))) {
             for (int i = 0; i < COMMANDS; i++) {
                 var command = command(alone.revision());
                 var at = random.nextBoolean() ? a : b;
@@ -58,83 +58,83 @@ class ReplicasModelIT {
             }
             a.log().barrier();
             b.log().barrier();
-            try (var fresh = Instance.start(server.settings(schema, "fresh"))) {
+            try (var fresh = TestStoreInstance.start(server.settings(schema, "fresh"))) {
                 assertThat(b.content()).as("seed %d", seed).isEqualTo(a.content());
                 assertThat(fresh.content()).as("seed %d", seed).isEqualTo(a.content());
             }
-            var expected = new StoreMachine();
+            var expected = new StoreStateMachine();
             expected.replace(alone);
             assertThat(a.content())
                     .as("seed %d", seed)
                     .isEqualTo(
-                            new Instance(expected, a.hub(), a.log(), a.leases(), a.store())
+                            new TestStoreInstance(expected, a.hub(), a.log(), a.leases(), a.store())
                                     .content());
         }
     }
 
-    private static Object answer(Instance instance, Command command) {
+    private static Object answer(TestStoreInstance instance, StoreCommand command) {
         try {
             return instance.store().execute(command);
-        } catch (Refused refused) {
+        } catch (RequestRejectedException refused) {
             return refused.reason();
         }
     }
 
-    private static Object answer(MvccStore store, Command command) {
+    private static Object answer(MvccStore store, StoreCommand command) {
         try {
             var result = store.apply(command);
-            return new Outcome.Done(store.revision(), result);
-        } catch (Refused refused) {
+            return new CommandOutcome.Succeeded(store.revision(), result);
+        } catch (RequestRejectedException refused) {
             return refused.reason();
         }
     }
 
-    private Command command(long revision) {
+    private StoreCommand command(long revision) {
         return switch (random.nextInt(13)) {
-            case 0 -> new Command.LeaseGrant(random.nextLong(1, 5), 60);
-            case 1 -> new Command.LeaseRevoke(random.nextLong(1, 5));
-            case 2 -> new Command.Compact(random.nextLong(revision + 2));
+            case 0 -> new StoreCommand.LeaseGrant(random.nextLong(1, 5), 60);
+            case 1 -> new StoreCommand.LeaseRevoke(random.nextLong(1, 5));
+            case 2 -> new StoreCommand.Compact(random.nextLong(revision + 2));
             case 3, 4 -> delete();
             case 12 ->
-                    new Command.SetAlarm(
-                            new Alarms.Alarm(random.nextLong(3), Alarms.Kind.NO_SPACE),
+                    new StoreCommand.SetAlarm(
+                            new Alarms.Alarm(random.nextLong(3), Alarms.AlarmKind.NO_SPACE),
                             random.nextInt(4) == 0);
             case 5, 6, 7 -> transaction();
             default -> put();
         };
     }
 
-    private Operation.Put put() {
+    private KvOperation.Put put() {
         return put(key());
     }
 
-    private Operation.Put put(byte[] key) {
+    private KvOperation.Put put(byte[] key) {
         var value = new byte[random.nextInt(3) == 0 ? 5_000 : random.nextInt(20)];
         random.nextBytes(value);
         long lease = random.nextInt(3) == 0 ? random.nextLong(1, 5) : 0;
-        return new Operation.Put(
+        return new KvOperation.Put(
                 key, value, lease, random.nextBoolean(), random.nextInt(8) == 0, false);
     }
 
-    private Operation.Delete delete() {
-        return new Operation.Delete(range(), random.nextBoolean());
+    private KvOperation.Delete delete() {
+        return new KvOperation.Delete(range(), random.nextBoolean());
     }
 
-    private Operation.Txn transaction() {
+    private KvOperation.Txn transaction() {
         var condition =
-                new Comparison(
+                new TxnComparison(
                         KeyRange.single(key()),
-                        Comparison.Relation.GREATER,
-                        new Comparison.Operand.Version(random.nextLong(4)));
-        var success = new ArrayList<Operation>();
+                        TxnComparison.Relation.GREATER,
+                        new TxnComparison.Operand.Version(random.nextLong(4)));
+        var success = new ArrayList<KvOperation>();
         for (int i = random.nextInt(4); i > 0; i--) {
             success.add(put(new byte[] {(byte) (200 + i)}));
         }
-        return new Operation.Txn(List.of(condition), success, List.of(delete(), read()));
+        return new KvOperation.Txn(List.of(condition), success, List.of(delete(), read()));
     }
 
-    private Operation.Range read() {
-        return new Operation.Range(range(), 0, 0, Sort.NONE, false, false, Operation.Bounds.NONE);
+    private KvOperation.Range read() {
+        return new KvOperation.Range(range(), 0, 0, RangeSort.NONE, false, false, KvOperation.RevisionBounds.NONE);
     }
 
     private KeyRange range() {

@@ -17,7 +17,7 @@ class StateStoreOnPostgresIT extends StateStoreContract {
     private final String schema = PostgresServer.newSchema();
 
     @Override
-    protected ReplicatedLog<List<Outcome>> open(StoreMachine machine) throws IOException {
+    protected ReplicatedLog<List<CommandOutcome>> open(StoreStateMachine machine) throws IOException {
         var settings = PostgresServer.shared().settings(schema, "one");
         return new PostgresEngine(settings).start(machine).log();
     }

@@ -1,12 +1,12 @@
 package dev.kaptan.state.client;
 
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.MaintenanceGrpc;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.StatusRequest;
 import dev.kaptan.etcd.api.StatusResponse;
+import com.google.protobuf.ByteString;
+
 
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;

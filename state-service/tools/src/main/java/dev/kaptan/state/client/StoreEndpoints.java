@@ -20,10 +20,10 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
      * @param ca PEM file of the servers' authority
      * @param identity null for a store that demands no certificates
      */
-    public record Tls(Path ca, @Nullable Identity identity) {}
+    public record Tls(Path ca, @Nullable ClientIdentity identity) {}
 
     /** PEM files: a certificate and its key. */
-    public record Identity(Path certificate, Path key) {}
+    public record ClientIdentity(Path certificate, Path key) {}
 
     public StoreEndpoints {
         uris = List.copyOf(uris);
@@ -54,11 +54,11 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
     }
 
     /** The client's certificate and key; null if the store requires none. */
-    public @Nullable Identity identity() {
+    public @Nullable ClientIdentity identity() {
         return tls == null ? null : tls.identity();
     }
 
-    private static @Nullable Identity identity(@Nullable Path certificate, @Nullable Path key) {
+    private static @Nullable ClientIdentity identity(@Nullable Path certificate, @Nullable Path key) {
         if (certificate == null && key == null) {
             return null;
         }
@@ -68,7 +68,7 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
                             + (key == null ? "certificate has no key" : "key has no certificate")
                             + ": give both, or neither if the store demands none");
         }
-        return new Identity(certificate.toAbsolutePath(), key.toAbsolutePath());
+        return new ClientIdentity(certificate.toAbsolutePath(), key.toAbsolutePath());
     }
 
     private static void check(URI uri, boolean secure) {

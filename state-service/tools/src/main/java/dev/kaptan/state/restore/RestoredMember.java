@@ -1,8 +1,8 @@
 package dev.kaptan.state.restore;
 
 import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.mvcc.Snapshot;
-import dev.kaptan.state.ratis.FirstSnapshot;
+import dev.kaptan.state.mvcc.StoreSnapshot;
+import dev.kaptan.state.ratis.InitialSnapshotWriter;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,6 +34,6 @@ public record RestoredMember(MvccStore store, String clusterToken) {
      * settings make them different.
      */
     public void write(Path directory) throws IOException {
-        FirstSnapshot.write(directory, clusterToken, Snapshot.of(store)::writeTo);
+        InitialSnapshotWriter.write(directory, clusterToken, StoreSnapshot.of(store)::writeTo);
     }
 }

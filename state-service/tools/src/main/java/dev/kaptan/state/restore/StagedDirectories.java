@@ -1,6 +1,6 @@
 package dev.kaptan.state.restore;
 
-import dev.kaptan.state.codec.Disk;
+import dev.kaptan.state.codec.Fsync;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -28,7 +28,7 @@ public record StagedDirectories(Path parent, List<String> names) {
     private static final String REPLACED = ".replaced";
 
     /** A change of the file system that is atomic, or that may be done again. */
-    interface Step {
+    interface FileSystemStep {
         void run() throws IOException;
     }
 
@@ -50,9 +50,9 @@ public record StagedDirectories(Path parent, List<String> names) {
         }
         var unfinished = parent.resolve(COMMITTED + ".new");
         Files.write(unfinished, names);
-        Disk.sync(unfinished);
+        Fsync.sync(unfinished);
         Files.move(unfinished, parent.resolve(COMMITTED), StandardCopyOption.ATOMIC_MOVE);
-        Disk.sync(parent);
+        Fsync.sync(parent);
         finish();
     }
 
@@ -66,14 +66,14 @@ public record StagedDirectories(Path parent, List<String> names) {
         }
     }
 
-    List<Step> remaining() throws IOException {
-        var steps = new ArrayList<Step>();
+    List<FileSystemStep> remaining() throws IOException {
+        var steps = new ArrayList<FileSystemStep>();
         var committed = parent.resolve(COMMITTED);
         if (Files.exists(committed)) {
             for (var name : Files.readAllLines(committed)) {
                 replace(name, steps);
             }
-            steps.add(() -> Disk.sync(parent));
+            steps.add(() -> Fsync.sync(parent));
             steps.add(() -> Files.delete(committed));
         } else {
             for (var staged : stagedDirectories()) {
@@ -83,7 +83,7 @@ public record StagedDirectories(Path parent, List<String> names) {
         return steps;
     }
 
-    private void replace(String name, List<Step> steps) {
+    private void replace(String name, List<FileSystemStep> steps) {
         var target = parent.resolve(name);
         var staged = parent.resolve(name + RESTORING);
         var replaced = parent.resolve(name + REPLACED);

@@ -1,10 +1,5 @@
 package dev.kaptan.state.client;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.KeyValue;
 import dev.kaptan.etcd.api.LeaseGrantRequest;
@@ -12,7 +7,12 @@ import dev.kaptan.etcd.api.LeaseGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.state.FreePort;
-import dev.kaptan.state.node.TestNode;
+import dev.kaptan.state.node.TestStateNode;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.protobuf.ByteString;
+
 
 import io.grpc.Channel;
 import io.grpc.ManagedChannelBuilder;
@@ -47,9 +47,9 @@ class MigrationOnEtcdIT {
         int port = FreePort.any();
         var etcd = start(port);
         var plain = ManagedChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
-        try (var first = TestNode.start(Files.createDirectories(directory.resolve("first")), "a");
+        try (var first = TestStateNode.start(Files.createDirectories(directory.resolve("first")), "a");
                 var second =
-                        TestNode.start(Files.createDirectories(directory.resolve("second")), "b");
+                        TestStateNode.start(Files.createDirectories(directory.resolve("second")), "b");
                 var ours = client(first.node().port());
                 var real = client(port);
                 var fresh = client(second.node().port())) {
@@ -73,8 +73,8 @@ class MigrationOnEtcdIT {
         }
     }
 
-    private static Migration.Outcome migrate(StoreClient from, StoreClient to) {
-        return new Migration(from, to, 10_000, false, text -> {}).run();
+    private static StoreMigration.MigrationResult migrate(StoreClient from, StoreClient to) {
+        return new StoreMigration(from, to, 10_000, false, text -> {}).run();
     }
 
     private static void fill(Channel channel) {

@@ -1,10 +1,10 @@
 package dev.kaptan.state.client;
 
+import dev.kaptan.state.TestPki;
+import dev.kaptan.state.node.TestStateNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.kaptan.state.TestPki;
-import dev.kaptan.state.node.TestNode;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -26,8 +26,8 @@ class StoreClientTest {
     private Path directory;
     private TestPki pki;
     private TestPki others;
-    private TestNode askingNobody;
-    private TestNode demanding;
+    private TestStateNode askingNobody;
+    private TestStateNode demanding;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
@@ -35,8 +35,8 @@ class StoreClientTest {
         pki = new TestPki(Files.createDirectory(folder.resolve("pki")));
         others = new TestPki(Files.createDirectory(folder.resolve("other-pki")));
         askingNobody =
-                TestNode.startAskingNobody(Files.createDirectory(folder.resolve("asking")), pki);
-        demanding = TestNode.start(Files.createDirectory(folder.resolve("demanding")), pki);
+                TestStateNode.startAskingNobody(Files.createDirectory(folder.resolve("asking")), pki);
+        demanding = TestStateNode.start(Files.createDirectory(folder.resolve("demanding")), pki);
     }
 
     @AfterAll
@@ -49,7 +49,7 @@ class StoreClientTest {
     void theCaIsEnoughWhereNoCertificateIsDemanded() throws Exception {
         try (var client = client(askingNobody, pki, null)) {
             assertThat(StoreReport.of(client).healthy()).isTrue();
-            assertThat(Backup.take(client, directory.resolve("backup")).revision()).isPositive();
+            assertThat(StoreBackup.take(client, directory.resolve("backup")).revision()).isPositive();
         }
     }
 
@@ -80,7 +80,7 @@ class StoreClientTest {
     }
 
     private static void assertRefused(
-            TestNode node, TestPki trusted, @Nullable TestPki issuer, String reason)
+            TestStateNode node, TestPki trusted, @Nullable TestPki issuer, String reason)
             throws IOException {
         try (var client = client(node, trusted, issuer)) {
             assertThatExceptionOfType(StoreUnreachableException.class)
@@ -92,7 +92,7 @@ class StoreClientTest {
     /**
      * @param issuer of the client's certificate; null for none
      */
-    private static StoreClient client(TestNode node, TestPki trusted, @Nullable TestPki issuer)
+    private static StoreClient client(TestStateNode node, TestPki trusted, @Nullable TestPki issuer)
             throws IOException {
         return StoreClient.of(
                 StoreEndpoints.of(

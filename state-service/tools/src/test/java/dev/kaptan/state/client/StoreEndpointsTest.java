@@ -1,10 +1,10 @@
 package dev.kaptan.state.client;
 
+import dev.kaptan.state.client.StoreEndpoints.ClientIdentity;
+import dev.kaptan.state.client.StoreEndpoints.Tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.kaptan.state.client.StoreEndpoints.Identity;
-import dev.kaptan.state.client.StoreEndpoints.Tls;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class StoreEndpointsTest {
         assertThat(of("https://h:1", "/ca", null, null).tls())
                 .isEqualTo(new Tls(Path.of("/ca"), null));
         assertThat(of("https://h:1", "/ca", "/crt", "/key").tls())
-                .isEqualTo(new Tls(Path.of("/ca"), new Identity(Path.of("/crt"), Path.of("/key"))));
+                .isEqualTo(new Tls(Path.of("/ca"), new ClientIdentity(Path.of("/crt"), Path.of("/key"))));
     }
 
     @ParameterizedTest

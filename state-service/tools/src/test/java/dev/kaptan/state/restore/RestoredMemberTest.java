@@ -1,27 +1,27 @@
 package dev.kaptan.state.restore;
 
-import static dev.kaptan.state.Bytes.bytes;
+import dev.kaptan.state.backup.BackupFile;
+import dev.kaptan.state.log.ReplicatedLog;
+import dev.kaptan.state.mvcc.KeyRange;
+import dev.kaptan.state.mvcc.KeyValue;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.mvcc.MvccStore;
+import dev.kaptan.state.mvcc.RangeSort;
+import dev.kaptan.state.mvcc.RequestRejectedException;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.mvcc.StoreSnapshot;
+import dev.kaptan.state.ratis.ClusterToken;
+import dev.kaptan.state.ratis.RatisLog;
+import dev.kaptan.state.ratis.RatisSettings;
+import dev.kaptan.state.store.CommandOutcome;
+import dev.kaptan.state.store.StateStore;
+import dev.kaptan.state.store.StoreStateMachine;
+import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.state.backup.BackupFile;
-import dev.kaptan.state.log.ReplicatedLog;
-import dev.kaptan.state.mvcc.Command;
-import dev.kaptan.state.mvcc.KeyRange;
-import dev.kaptan.state.mvcc.KeyValue;
-import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.mvcc.Operation;
-import dev.kaptan.state.mvcc.Refused;
-import dev.kaptan.state.mvcc.Snapshot;
-import dev.kaptan.state.mvcc.Sort;
-import dev.kaptan.state.ratis.ClusterToken;
-import dev.kaptan.state.ratis.RatisLog;
-import dev.kaptan.state.ratis.RatisSettings;
-import dev.kaptan.state.store.Outcome;
-import dev.kaptan.state.store.StateStore;
-import dev.kaptan.state.store.StoreMachine;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,22 +46,22 @@ class RestoredMemberTest {
 
     private static MvccStore filled() {
         var store = new MvccStore();
-        store.apply(new Command.LeaseGrant(7, 60));
+        store.apply(new StoreCommand.LeaseGrant(7, 60));
         for (int i = 0; i < 20; i++) {
             store.apply(put("key" + i % 10, "value" + i, i % 10 == 3 ? 7 : 0));
         }
-        store.apply(new Operation.Delete(KeyRange.single(bytes("key5")), false));
+        store.apply(new KvOperation.Delete(KeyRange.single(bytes("key5")), false));
         return store;
     }
 
-    private static Operation.Put put(String key, String value, long lease) {
-        return new Operation.Put(bytes(key), bytes(value), lease, false, false, false);
+    private static KvOperation.Put put(String key, String value, long lease) {
+        return new KvOperation.Put(bytes(key), bytes(value), lease, false, false, false);
     }
 
     private BackupFile backupOf(MvccStore store) throws IOException {
         var file = directory.resolve("backup");
         try (var out = Files.newOutputStream(file)) {
-            BackupFile.write(Snapshot.of(store), out);
+            BackupFile.write(StoreSnapshot.of(store), out);
         }
         return new BackupFile(file);
     }
@@ -104,9 +104,9 @@ class RestoredMemberTest {
             assertThat(machine.store().revision()).isEqualTo(store.revision() + LEAP);
             assertThat(machine.store().view().leaseTtlSeconds(7)).isEqualTo(60);
             assertThatThrownBy(() -> machine.store().events(store.revision(), event -> {}))
-                    .isInstanceOf(Refused.class);
+                    .isInstanceOf(RequestRejectedException.class);
             var revoked = new StateStore(log, machine, Runnable::run);
-            revoked.execute(new Command.LeaseRevoke(7));
+            revoked.execute(new StoreCommand.LeaseRevoke(7));
             assertThat(texts(machine.store())).noneMatch(text -> text.startsWith("key3 "));
             revoked.execute(put("later", "1", 0));
         }
@@ -130,10 +130,10 @@ class RestoredMemberTest {
         return data;
     }
 
-    private StoreMachine machine = new StoreMachine();
+    private StoreStateMachine machine = new StoreStateMachine();
 
-    private ReplicatedLog<List<Outcome>> open(Path data, String token) throws IOException {
-        machine = new StoreMachine();
+    private ReplicatedLog<List<CommandOutcome>> open(Path data, String token) throws IOException {
+        machine = new StoreStateMachine();
         var settings =
                 new RatisSettings(
                         data,
@@ -149,14 +149,14 @@ class RestoredMemberTest {
     private static List<String> texts(MvccStore store) {
         var texts = new ArrayList<String>();
         var everything =
-                new Operation.Range(
+                new KvOperation.Range(
                         new KeyRange(new byte[0], null),
                         0,
                         0,
-                        Sort.NONE,
+                        RangeSort.NONE,
                         false,
                         false,
-                        Operation.Bounds.NONE);
+                        KvOperation.RevisionBounds.NONE);
         for (var entry : store.view().range(everything).entries()) {
             texts.add(text(entry));
         }

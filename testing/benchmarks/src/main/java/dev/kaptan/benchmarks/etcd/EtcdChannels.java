@@ -1,6 +1,6 @@
 package dev.kaptan.benchmarks.etcd;
 
-import dev.kaptan.benchmarks.Arguments;
+import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.WatchGrpc;
 
@@ -22,7 +22,7 @@ record EtcdChannels(List<ManagedChannel> channels) implements AutoCloseable {
     /**
      * @param endpoints {@code host:port}, several separated by commas
      */
-    static EtcdChannels open(String endpoints, Arguments arguments) throws IOException {
+    static EtcdChannels open(String endpoints, BenchmarkArguments arguments) throws IOException {
         String[] targets = endpoints.split(",", -1);
         ChannelCredentials credentials = credentials(arguments);
         return new EtcdChannels(
@@ -35,7 +35,7 @@ record EtcdChannels(List<ManagedChannel> channels) implements AutoCloseable {
         return Grpc.newChannelBuilder(target, credentials).directExecutor().build();
     }
 
-    private static ChannelCredentials credentials(Arguments arguments) throws IOException {
+    private static ChannelCredentials credentials(BenchmarkArguments arguments) throws IOException {
         String ca = arguments.text("ca", "");
         String certificate = arguments.text("cert", "");
         String key = arguments.text("key", "");

@@ -1,10 +1,10 @@
 package dev.kaptan.benchmarks.etcd;
 
-import com.google.protobuf.ByteString;
-
 import dev.kaptan.benchmarks.process.ProcessUsage;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.RangeRequest;
+import com.google.protobuf.ByteString;
+
 
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -24,18 +24,18 @@ final class StoreProcess implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private final StoreCommand command;
+    private final MemberCommandLine command;
     private final Path log;
     private Process process;
 
-    private StoreProcess(StoreCommand command, Path log) throws IOException {
+    private StoreProcess(MemberCommandLine command, Path log) throws IOException {
         this.command = command;
         this.log = log;
         this.process = begin();
     }
 
     /** Begins to start it; it may need others before it answers. */
-    static StoreProcess start(StoreCommand command, Path directory) throws IOException {
+    static StoreProcess start(MemberCommandLine command, Path directory) throws IOException {
         return new StoreProcess(command, directory.resolve(command.name() + ".log"));
     }
 

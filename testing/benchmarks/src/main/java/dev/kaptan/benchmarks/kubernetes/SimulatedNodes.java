@@ -1,6 +1,6 @@
 package dev.kaptan.benchmarks.kubernetes;
 
-import dev.kaptan.benchmarks.Load;
+import dev.kaptan.benchmarks.ClosedLoopLoad;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -19,19 +19,19 @@ final class SimulatedNodes implements AutoCloseable {
     private static final String LEASES =
             "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
 
-    private final Api api;
+    private final RawApiClient api;
     private final int count;
     private final Thread heartbeats;
 
-    private SimulatedNodes(Api api, int count) {
+    private SimulatedNodes(RawApiClient api, int count) {
         this.api = api;
         this.count = count;
         this.heartbeats = Thread.ofVirtual().name("heartbeats").unstarted(this::renewForever);
     }
 
-    static SimulatedNodes create(Api api, int count) throws InterruptedException {
+    static SimulatedNodes create(RawApiClient api, int count) throws InterruptedException {
         var nodes = new SimulatedNodes(api, count);
-        Load.times(count, CLIENTS, (client, number) -> nodes.register(number));
+        ClosedLoopLoad.times(count, CLIENTS, (client, number) -> nodes.register(number));
         nodes.heartbeats.start();
         return nodes;
     }
@@ -46,7 +46,7 @@ final class SimulatedNodes implements AutoCloseable {
                         .formatted(name, name, LABEL, status());
         api.ignoringRepetition(() -> api.post("/api/v1/nodes", node));
         var patch = "{\"status\":" + status() + "}";
-        api.patch("/api/v1/nodes/" + name + "/status", Api.MERGE_PATCH, patch);
+        api.patch("/api/v1/nodes/" + name + "/status", RawApiClient.MERGE_PATCH, patch);
         api.ignoringRepetition(() -> api.post(LEASES, lease(name)));
     }
 
@@ -83,7 +83,7 @@ final class SimulatedNodes implements AutoCloseable {
         try {
             while (true) {
                 TimeUnit.SECONDS.sleep(RENEW_SECONDS);
-                Load.times(count, 4, (client, number) -> renew(name(number)));
+                ClosedLoopLoad.times(count, 4, (client, number) -> renew(name(number)));
             }
         } catch (InterruptedException over) {
             Thread.currentThread().interrupt();
@@ -92,14 +92,14 @@ final class SimulatedNodes implements AutoCloseable {
 
     private void renew(String name) {
         var patch = "{\"spec\":{\"renewTime\":\"" + microTime() + "\"}}";
-        api.ignoringRepetition(() -> api.patch(LEASES + "/" + name, Api.MERGE_PATCH, patch));
+        api.ignoringRepetition(() -> api.patch(LEASES + "/" + name, RawApiClient.MERGE_PATCH, patch));
     }
 
     @Override
     public void close() throws InterruptedException {
         heartbeats.interrupt();
         heartbeats.join();
-        Load.times(count, CLIENTS, (client, number) -> remove(name(number)));
+        ClosedLoopLoad.times(count, CLIENTS, (client, number) -> remove(name(number)));
     }
 
     private void remove(String name) {

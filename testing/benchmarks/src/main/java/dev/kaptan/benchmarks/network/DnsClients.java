@@ -1,6 +1,6 @@
 package dev.kaptan.benchmarks.network;
 
-import dev.kaptan.benchmarks.Load;
+import dev.kaptan.benchmarks.ClosedLoopLoad;
 
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
@@ -26,11 +26,11 @@ final class DnsClients implements AutoCloseable {
     private static final int ATTEMPTS = 50;
     private static final int ANSWER_WITHIN_MILLIS = 2_000;
 
-    private final DnsServer server;
+    private final DnsServerProcess server;
     private final List<byte[]> questions;
     private final List<DatagramSocket> sockets = new ArrayList<>();
 
-    DnsClients(DnsServer server, SampleServices services, int clients) throws IOException {
+    DnsClients(DnsServerProcess server, SampleServices services, int clients) throws IOException {
         this.server = server;
         this.questions =
                 IntStream.range(0, services.count()).mapToObj(DnsClients::question).toList();
@@ -42,7 +42,7 @@ final class DnsClients implements AutoCloseable {
         }
     }
 
-    DnsServer server() {
+    DnsServerProcess server() {
         return server;
     }
 
@@ -73,8 +73,8 @@ final class DnsClients implements AutoCloseable {
     }
 
     /** Any answer that is lost or has no address ends the benchmark. */
-    Load.Result during(Duration time) throws InterruptedException {
-        return Load.during(
+    ClosedLoopLoad.LoadResult during(Duration time) throws InterruptedException {
+        return ClosedLoopLoad.during(
                 time,
                 sockets.size(),
                 (client, number) -> {

@@ -1,7 +1,7 @@
 package dev.kaptan.benchmarks.network;
 
-import dev.kaptan.client.cache.Informers;
-import dev.kaptan.client.cache.SkipReport;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.network.dns.NodeDns;
 
 import java.nio.file.Path;
@@ -21,8 +21,8 @@ public final class NodeDnsProcess {
      * @param words the address of an API server
      */
     public static void main(String[] words) throws Exception {
-        try (var client = ServiceApi.connect(words[0]);
-                var informers = new Informers(client, SkipReport.toLog());
+        try (var client = FakeServiceApiServer.connect(words[0]);
+                var informers = new SharedInformers(client, SkippedObjectListener.toLog());
                 var dns = NodeDns.start(informers, "cluster.local", Path.of("/dev/null"))) {
             informers.start();
             if (informers.awaitSync(LISTS_WITHIN)) {

@@ -1,18 +1,18 @@
 package dev.kaptan.benchmarks.servers;
 
-import dev.kaptan.benchmarks.process.Launcher;
+import dev.kaptan.benchmarks.process.KaptanLauncher;
 import dev.kaptan.benchmarks.process.ProcessUsage;
 
 import java.io.IOException;
 import java.util.List;
 
 /** A whole cluster of {@code ./kaptan up}: with scheduler, controllers and a simulated node. */
-record KaptanServer(Launcher launcher) implements Server {
+record KaptanServer(KaptanLauncher launcher) implements ServerUnderTest {
 
     @Override
-    public Endpoint start() throws IOException, InterruptedException {
+    public ApiServerEndpoint start() throws IOException, InterruptedException {
         launcher.run("up", "--engine=simulated");
-        return Endpoint.of(launcher.port(), launcher.data().resolve("kubeconfig"));
+        return ApiServerEndpoint.of(launcher.port(), launcher.data().resolve("kubeconfig"));
     }
 
     @Override

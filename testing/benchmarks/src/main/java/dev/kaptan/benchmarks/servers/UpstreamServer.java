@@ -1,6 +1,6 @@
 package dev.kaptan.benchmarks.servers;
 
-import dev.kaptan.benchmarks.process.Folders;
+import dev.kaptan.benchmarks.process.Directories;
 import dev.kaptan.benchmarks.process.ProcessUsage;
 
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * kube-apiserver on one member of etcd, with their defaults. It talks to etcd without TLS and has
  * no controllers, scheduler or node beside it.
  */
-final class UpstreamServer implements Server {
+final class UpstreamServer implements ServerUnderTest {
 
     private static final int STOP_SECONDS = 10;
 
@@ -38,7 +38,7 @@ final class UpstreamServer implements Server {
     }
 
     @Override
-    public Endpoint start() throws IOException, InterruptedException {
+    public ApiServerEndpoint start() throws IOException, InterruptedException {
         Files.createDirectories(folder);
         String store = "http://127.0.0.1:" + (port + 1);
         String peer = "http://127.0.0.1:" + (port + 2);
@@ -66,7 +66,7 @@ final class UpstreamServer implements Server {
                 "--service-account-signing-key-file=" + pki.resolve("sa.key"),
                 "--service-cluster-ip-range=10.96.0.0/16",
                 "--authorization-mode=Node,RBAC");
-        var endpoint = Endpoint.of(port, certificates.resolve("kubeconfig"));
+        var endpoint = ApiServerEndpoint.of(port, certificates.resolve("kubeconfig"));
         endpoint.await("/readyz");
         endpoint.await("/api/v1/namespaces/default");
         return endpoint;
@@ -94,7 +94,7 @@ final class UpstreamServer implements Server {
     @Override
     public void reset() throws IOException, InterruptedException {
         stop();
-        Folders.delete(folder);
+        Directories.delete(folder);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.podsecurity.PodSecurityConfig;
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
 
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.resource.Resource;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record AdmissionRequest(
         Operation operation,
-        Resource resource,
+        ServedResource resource,
         String subresource,
         String namespace,
         String name,
@@ -34,7 +34,7 @@ public record AdmissionRequest(
         User user,
         boolean dryRun,
         ObjectNode options,
-        Effects effects) {
+        WriteSideEffects effects) {
 
     /** What is done to the object; {@code CONNECT} opens a stream or a proxy and writes nothing. */
     public enum Operation {

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.service.concurrent.Scoped;
+import dev.kaptan.service.concurrent.ScopedThreadLocal;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +26,9 @@ public final class AdmissionTrace {
      * @param warnings that the client gets, or that a webhook was done without
      * @param refusal empty where the write went on
      */
-    public record Step(
+    public record PluginStep(
             String plugin, String by, List<String> changes, List<String> warnings, String refusal) {
-        public Step {
+        public PluginStep {
             changes = List.copyOf(changes);
             warnings = List.copyOf(warnings);
         }
@@ -37,9 +37,9 @@ public final class AdmissionTrace {
     private static final String UNREACHED =
             "it could not be asked, and its failurePolicy lets writes pass";
 
-    private static final Scoped<AdmissionTrace> CURRENT = new Scoped<>();
+    private static final ScopedThreadLocal<AdmissionTrace> CURRENT = new ScopedThreadLocal<>();
 
-    private final List<Step> steps = new ArrayList<>();
+    private final List<PluginStep> steps = new ArrayList<>();
     private String plugin = "";
     private @Nullable ObjectNode before;
     private int warned;
@@ -50,7 +50,7 @@ public final class AdmissionTrace {
     }
 
     /** In their order; of a write that had to begin again those of the last attempt. */
-    public List<Step> steps() {
+    public List<PluginStep> steps() {
         return List.copyOf(steps);
     }
 
@@ -68,7 +68,7 @@ public final class AdmissionTrace {
     public static void creditSilence(String by) {
         AdmissionTrace trace = current();
         if (trace != null) {
-            trace.steps.add(new Step(trace.plugin, by, List.of(), List.of(UNREACHED), ""));
+            trace.steps.add(new PluginStep(trace.plugin, by, List.of(), List.of(UNREACHED), ""));
         }
     }
 
@@ -88,7 +88,7 @@ public final class AdmissionTrace {
             asking.run();
         } catch (ApiException e) {
             note("", request);
-            steps.add(new Step(plugin, "", List.of(), List.of(), String.valueOf(e.getMessage())));
+            steps.add(new PluginStep(plugin, "", List.of(), List.of(), String.valueOf(e.getMessage())));
             throw e;
         }
         note("", request);
@@ -99,11 +99,11 @@ public final class AdmissionTrace {
         List<String> changes =
                 before == null || object == null
                         ? List.of()
-                        : ChangedFields.between(before, object);
+                        : FieldDiff.between(before, object);
         List<String> warnings = request.effects().warnings();
         List<String> recent = warnings.subList(Math.min(warned, warnings.size()), warnings.size());
         if (!changes.isEmpty() || !recent.isEmpty()) {
-            steps.add(new Step(plugin, by, changes, recent, ""));
+            steps.add(new PluginStep(plugin, by, changes, recent, ""));
         }
         look(request);
     }

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.auth.User;
+import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ArrayNode;

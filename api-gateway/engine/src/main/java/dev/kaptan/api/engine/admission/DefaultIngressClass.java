@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.resource.Resource;
-import dev.kaptan.api.engine.resource.Resources;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
@@ -18,9 +18,9 @@ public final class DefaultIngressClass implements AdmissionPlugin {
     /** The way of naming a class from before there were any. */
     private static final String OLD_CLASS = "kubernetes.io/ingress.class";
 
-    private final @Nullable Resource classes;
+    private final @Nullable ServedResource classes;
 
-    public DefaultIngressClass(Resources resources) {
+    public DefaultIngressClass(ServedResources resources) {
         this.classes = resources.find(GROUP, "v1", "ingressclasses");
     }
 
@@ -34,7 +34,7 @@ public final class DefaultIngressClass implements AdmissionPlugin {
                 || !Json.at(ingress, "metadata", "annotations", OLD_CLASS).isMissingNode()) {
             return;
         }
-        String standard = DefaultClass.among(classes, IS_DEFAULT);
+        String standard = DefaultClassResolver.among(classes, IS_DEFAULT);
         if (standard != null) {
             Json.ensureObject(ingress, "spec").put("ingressClassName", standard);
         }

@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.resource.Resource;
-import dev.kaptan.api.engine.resource.Resources;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
@@ -15,9 +15,9 @@ public final class DefaultStorageClass implements AdmissionPlugin {
     private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
     private static final String OLD_FIELD = "volume.beta.kubernetes.io/storage-class";
 
-    private final @Nullable Resource classes;
+    private final @Nullable ServedResource classes;
 
-    public DefaultStorageClass(Resources resources) {
+    public DefaultStorageClass(ServedResources resources) {
         this.classes = resources.find("storage.k8s.io", "v1", "storageclasses");
     }
 
@@ -33,7 +33,7 @@ public final class DefaultStorageClass implements AdmissionPlugin {
                 || Json.at(claim, "metadata", "annotations").has(OLD_FIELD)) {
             return;
         }
-        String standard = DefaultClass.among(classes, IS_DEFAULT);
+        String standard = DefaultClassResolver.among(classes, IS_DEFAULT);
         if (standard != null) {
             spec.put("storageClassName", standard);
         }

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.object.Meta;
-import dev.kaptan.api.engine.resource.Resource;
-import dev.kaptan.api.engine.resource.Resources;
-import dev.kaptan.api.engine.resource.Stored;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -26,7 +26,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     /** Upstream's {@code forceLiveLookupTTL}: caches have heard of a deletion by then. */
     private static final Duration CACHE_DELAY = Duration.ofSeconds(30);
 
-    private final Resource namespaces;
+    private final ServedResource namespaces;
     private final Clock clock;
 
     /**
@@ -34,7 +34,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
      */
     private final Map<String, Instant> deletions = new ConcurrentHashMap<>();
 
-    public NamespaceLifecycle(Resources resources, Clock clock) {
+    public NamespaceLifecycle(ServedResources resources, Clock clock) {
         this.namespaces = resources.require("", "v1", "namespaces");
         this.clock = clock;
     }
@@ -61,14 +61,14 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
 
     private void requireLiving(AdmissionRequest request) {
         String name = request.namespace();
-        Stored namespace =
+        StoredObject namespace =
                 namespaces.accepted(
                         namespaces.key("", name),
-                        known -> !Meta.deleting(known) && !deletions.containsKey(name));
+                        known -> !MetadataFields.deleting(known) && !deletions.containsKey(name));
         if (namespace == null) {
             throw ApiException.notFound("", "namespaces", name);
         }
-        if (Meta.deleting(namespace.object())) {
+        if (MetadataFields.deleting(namespace.object())) {
             throw terminating(request, name);
         }
     }

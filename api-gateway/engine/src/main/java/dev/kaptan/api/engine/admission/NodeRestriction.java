@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.node.NodeUser;
-import dev.kaptan.api.engine.node.PodReferences;
-import dev.kaptan.api.engine.object.Meta;
-import dev.kaptan.api.engine.resource.Resource;
-import dev.kaptan.api.engine.resource.Resources;
-import dev.kaptan.api.engine.resource.Stored;
+import dev.kaptan.api.engine.authorization.node.NodeIdentity;
+import dev.kaptan.api.engine.authorization.node.PodReferences;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
@@ -26,15 +26,15 @@ public final class NodeRestriction implements AdmissionPlugin {
     private static final String MIRROR = "kubernetes.io/config.mirror";
     private static final String LEASES = "kube-node-lease";
 
-    private final Resources resources;
+    private final ServedResources resources;
 
-    public NodeRestriction(Resources resources) {
+    public NodeRestriction(ServedResources resources) {
         this.resources = resources;
     }
 
     @Override
     public void validate(AdmissionRequest request) {
-        String node = NodeUser.nodeOf(request.user());
+        String node = NodeIdentity.nodeOf(request.user());
         if (node == null) {
             return;
         }
@@ -89,7 +89,7 @@ public final class NodeRestriction implements AdmissionPlugin {
 
     private static String name(AdmissionRequest request) {
         return request.name().isEmpty() && request.object() != null
-                ? Meta.name(request.object())
+                ? MetadataFields.name(request.object())
                 : request.name();
     }
 
@@ -105,7 +105,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         }
         ObjectNode old = request.old() == null ? Json.object() : request.old();
         var labels =
-                NodeLabels.forbidden(
+                KubeletLabels.forbidden(
                         Json.at(old, "metadata", "labels"),
                         Json.at(request.object(), "metadata", "labels"));
         if (request.operation() == Operation.CREATE) {
@@ -217,8 +217,8 @@ public final class NodeRestriction implements AdmissionPlugin {
     }
 
     private ObjectNode stored(String plural, String namespace, String name) {
-        Resource resource = resources.require("", "v1", plural);
-        Stored stored = resource.read(resource.key(namespace, name));
+        ServedResource resource = resources.require("", "v1", plural);
+        StoredObject stored = resource.read(resource.key(namespace, name));
         if (stored == null) {
             throw ApiException.notFound("", plural, name);
         }
@@ -264,7 +264,7 @@ public final class NodeRestriction implements AdmissionPlugin {
                 request,
                 "node \"%s\" must not set blockOwnerDeletion on an owner reference",
                 node);
-        String uid = Meta.uid(stored("nodes", "", node));
+        String uid = MetadataFields.uid(stored("nodes", "", node));
         require(
                 Json.text(owner, "uid").equals(uid),
                 request,
@@ -289,7 +289,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         require(!uid.isEmpty(), request, "node requested token with a pod binding without a uid");
         ObjectNode pod = stored("pods", request.namespace(), name);
         require(
-                uid.equals(Meta.uid(pod)),
+                uid.equals(MetadataFields.uid(pod)),
                 request,
                 "the UID in the bound object reference (%s) does not match the UID in record. The"
                         + " object might have been deleted and then recreated",

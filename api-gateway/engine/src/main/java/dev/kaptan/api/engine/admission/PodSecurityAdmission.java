@@ -1,14 +1,14 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.audit.AuditAnnotations;
-import dev.kaptan.api.engine.cache.CachedObject;
-import dev.kaptan.api.engine.object.Meta;
-import dev.kaptan.api.engine.podsecurity.PodSecurity;
-import dev.kaptan.api.engine.podsecurity.PodSecurityConfig;
-import dev.kaptan.api.engine.podsecurity.Verdict;
-import dev.kaptan.api.engine.resource.Resource;
-import dev.kaptan.api.engine.resource.Resources;
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityEvaluator;
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityVerdict;
+import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.storage.cache.CachedObject;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 
@@ -37,12 +37,12 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
                     "jobs.batch", new String[] {"spec", "template"},
                     "cronjobs.batch", new String[] {"spec", "jobTemplate", "spec", "template"});
 
-    private final PodSecurity security;
-    private final Resource namespaces;
-    private final Resource pods;
+    private final PodSecurityEvaluator security;
+    private final ServedResource namespaces;
+    private final ServedResource pods;
 
-    public PodSecurityAdmission(Resources resources, PodSecurityConfig config) {
-        this.security = new PodSecurity(config);
+    public PodSecurityAdmission(ServedResources resources, PodSecurityConfig config) {
+        this.security = new PodSecurityEvaluator(config);
         this.namespaces = resources.require("", "v1", "namespaces");
         this.pods = resources.require("", "v1", "pods");
     }
@@ -80,17 +80,17 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
 
     private void pod(AdmissionRequest request, ObjectNode pod) {
         ObjectNode old = request.old();
-        if (old == null || PodSecurity.matters(request.subresource(), pod, old)) {
+        if (old == null || PodSecurityEvaluator.matters(request.subresource(), pod, old)) {
             String user = request.user().name();
             apply(request, security.pod(request.namespace(), labels(request), user, pod));
         }
     }
 
     private void namespace(AdmissionRequest request, ObjectNode namespace) {
-        String name = Meta.name(namespace);
+        String name = MetadataFields.name(namespace);
         ObjectNode old = request.old();
         @Nullable JsonNode oldLabels = old == null ? null : Json.at(old, "metadata", "labels");
-        Verdict verdict =
+        PodSecurityVerdict verdict =
                 security.namespace(
                         name,
                         Json.at(namespace, "metadata", "labels"),
@@ -102,7 +102,7 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         apply(request, verdict);
     }
 
-    private static void apply(AdmissionRequest request, Verdict verdict) {
+    private static void apply(AdmissionRequest request, PodSecurityVerdict verdict) {
         verdict.auditAnnotations()
                 .forEach((name, value) ->
                         AuditAnnotations.add("pod-security.kubernetes.io/" + name, value));

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.cache.CachedObject;
-import dev.kaptan.api.engine.object.Meta;
-import dev.kaptan.api.engine.resource.Resource;
-import dev.kaptan.api.engine.resource.Resources;
-import dev.kaptan.api.engine.resource.Stored;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.storage.cache.CachedObject;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
@@ -23,21 +23,21 @@ public final class PriorityAdmission implements AdmissionPlugin {
             Map.of("system-node-critical", 2_000_001_000, "system-cluster-critical", 2_000_000_000);
 
     /** What a Pod gets. */
-    private record Priority(String className, int value, String preemptionPolicy) {
-        static Priority of(ObjectNode priorityClass) {
+    private record ResolvedPriority(String className, int value, String preemptionPolicy) {
+        static ResolvedPriority of(ObjectNode priorityClass) {
             String policy = Json.text(priorityClass, "preemptionPolicy");
-            return new Priority(
-                    Meta.name(priorityClass),
+            return new ResolvedPriority(
+                    MetadataFields.name(priorityClass),
                     priorityClass.path("value").asInt(0),
                     policy.isEmpty() ? PREEMPT : policy);
         }
     }
 
-    private static final Priority NONE = new Priority("", 0, PREEMPT);
+    private static final ResolvedPriority NONE = new ResolvedPriority("", 0, PREEMPT);
 
-    private final @Nullable Resource classes;
+    private final @Nullable ServedResource classes;
 
-    public PriorityAdmission(Resources resources) {
+    public PriorityAdmission(ServedResources resources) {
         this.classes = resources.find("scheduling.k8s.io", "v1", "priorityclasses");
     }
 
@@ -60,7 +60,7 @@ public final class PriorityAdmission implements AdmissionPlugin {
 
     private void resolve(AdmissionRequest request, ObjectNode spec) {
         String name = Json.text(spec, "priorityClassName");
-        Priority priority = name.isEmpty() ? usual() : named(request, name);
+        ResolvedPriority priority = name.isEmpty() ? usual() : named(request, name);
         JsonNode given = spec.path("priority");
         if (given.isNumber() && given.asInt() != priority.value()) {
             throw request.forbidden(
@@ -84,27 +84,27 @@ public final class PriorityAdmission implements AdmissionPlugin {
         }
     }
 
-    private Priority named(AdmissionRequest request, String name) {
+    private ResolvedPriority named(AdmissionRequest request, String name) {
         Integer system = SYSTEM_CLASSES.get(name);
         if (system != null) {
-            return new Priority(name, system, PREEMPT);
+            return new ResolvedPriority(name, system, PREEMPT);
         }
-        Stored found = classes == null ? null : classes.base(classes.key("", name));
+        StoredObject found = classes == null ? null : classes.base(classes.key("", name));
         if (found == null) {
             throw request.forbidden("no PriorityClass with name " + name + " was found");
         }
-        return Priority.of(found.object());
+        return ResolvedPriority.of(found.object());
     }
 
     /** That of the PriorityClass that is the global default, the lowest if there are several. */
-    private Priority usual() {
-        Priority usual = null;
+    private ResolvedPriority usual() {
+        ResolvedPriority usual = null;
         if (classes != null) {
             for (CachedObject object : classes.cache().withOwnWrites().all(classes.prefix(""))) {
                 ObjectNode candidate = object.tree();
                 if (candidate.path("globalDefault").asBoolean(false)
                         && (usual == null || candidate.path("value").asInt(0) < usual.value())) {
-                    usual = Priority.of(candidate);
+                    usual = ResolvedPriority.of(candidate);
                 }
             }
         }

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.resource.Resource;
-import dev.kaptan.api.engine.resource.ResourceRegistry;
-import dev.kaptan.api.engine.resource.Stored;
+import dev.kaptan.api.engine.registry.ResourceRegistry;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.quota.Amounts;
+import dev.kaptan.api.model.quota.ResourceAmounts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -75,8 +75,8 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
         if (name.isEmpty()) {
             return null;
         }
-        Resource classes = registry.current().find("node.k8s.io", "v1", "runtimeclasses");
-        Stored found = classes == null ? null : classes.read(classes.key("", name));
+        ServedResource classes = registry.current().find("node.k8s.io", "v1", "runtimeclasses");
+        StoredObject found = classes == null ? null : classes.read(classes.key("", name));
         if (found == null) {
             throw request.forbidden("pod rejected: RuntimeClass \"%s\" not found".formatted(name));
         }
@@ -95,7 +95,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
 
     /** Compares amounts, not texts: {@code 0.1} is {@code 100m}. */
     private static boolean isSame(JsonNode some, JsonNode other) {
-        return Amounts.of(some).equals(Amounts.of(other));
+        return ResourceAmounts.of(some).equals(ResourceAmounts.of(other));
     }
 
     private static void addNodeSelector(

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.node.PodReferences;
-import dev.kaptan.api.engine.resource.Resource;
-import dev.kaptan.api.engine.resource.Resources;
-import dev.kaptan.api.engine.resource.Stored;
+import dev.kaptan.api.engine.authorization.node.PodReferences;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.names.Names;
+import dev.kaptan.api.model.names.NameGenerator;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +34,10 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    private final Resource accounts;
+    private final ServedResource accounts;
     private final RandomGenerator random;
 
-    public ServiceAccountAdmission(Resources resources, RandomGenerator random) {
+    public ServiceAccountAdmission(ServedResources resources, RandomGenerator random) {
         this.accounts = resources.require("", "v1", "serviceaccounts");
         this.random = random;
     }
@@ -97,7 +97,7 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
         String key = accounts.key(request.namespace(), name);
         int attempts = name.equals(USUAL) ? ATTEMPTS : 1;
         for (int attempt = 1; ; attempt++) {
-            @Nullable Stored account = accounts.base(key);
+            @Nullable StoredObject account = accounts.base(key);
             if (account != null) {
                 return account.object();
             }
@@ -132,7 +132,7 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
         if (lacking.isEmpty()) {
             return;
         }
-        String volume = Names.generate("kube-api-access-", random);
+        String volume = NameGenerator.generate("kube-api-access-", random);
         tokenVolume(spec.withArray("volumes").addObject(), volume);
         for (ObjectNode container : lacking) {
             container

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.authorization;
 
-import dev.kaptan.api.engine.auth.User;
-import dev.kaptan.api.engine.request.RequestInfo;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 
 /** Decides whether a user may do what a request asks for. */
 @FunctionalInterface

@@ -28,7 +28,7 @@ final class RbacDefaults {
     }
 
     static RbacDefaults read() {
-        return new RbacDefaults(DefaultsFile.read("rbac.yaml"));
+        return new RbacDefaults(BootstrapManifestLoader.read("rbac.yaml"));
     }
 
     List<ObjectNode> clusterRoles() {

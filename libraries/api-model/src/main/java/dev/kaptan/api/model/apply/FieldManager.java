@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.apply;
 
-import dev.kaptan.api.model.apply.Versions.Versioned;
+import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
 import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
@@ -37,8 +37,8 @@ public final class FieldManager {
     /** The owner of fields that existed before owners were recorded. */
     private static final String BEFORE = "before-first-apply";
 
-    private final Versions versions;
-    private final Writer writer;
+    private final ApplyVersionConverter versions;
+    private final WriteInfo writer;
     private final FieldSet ignored;
 
     /**
@@ -48,12 +48,12 @@ public final class FieldManager {
      * @param apiVersion of the written object
      * @param time RFC 3339, in seconds
      */
-    public record Writer(String manager, String subresource, String apiVersion, String time) {}
+    public record WriteInfo(String manager, String subresource, String apiVersion, String time) {}
 
     /**
      * @param ignored dotted paths of fields that the write cannot change, such as {@code status}
      */
-    public FieldManager(Versions versions, Writer writer, String... ignored) {
+    public FieldManager(ApplyVersionConverter versions, WriteInfo writer, String... ignored) {
         this.versions = versions;
         this.writer = writer;
         this.ignored = FieldSet.of(ignored);
@@ -67,7 +67,7 @@ public final class FieldManager {
      * @param object as it shall become; its {@code managedFields} change
      */
     public void update(@Nullable ObjectNode live, ObjectNode object) {
-        Owners owners = owners(live, object);
+        ManagedFields owners = owners(live, object);
         if (!owners.isEmpty() || live == null) {
             ObjectNode before = live == null ? empty(object) : withoutOwners(live);
             try {
@@ -80,16 +80,16 @@ public final class FieldManager {
     }
 
     /** The object's own list where it brings one, else that of the live object. */
-    private Owners owners(@Nullable ObjectNode live, ObjectNode object) {
+    private ManagedFields owners(@Nullable ObjectNode live, ObjectNode object) {
         JsonNode given = Json.at(object, "metadata", "managedFields");
         if (!writer.subresource().isEmpty()) {
-            return Owners.of(live);
+            return ManagedFields.of(live);
         }
         if (resets(given)) {
-            return new Owners();
+            return new ManagedFields();
         }
-        Owners own = Owners.of(object);
-        return own.isEmpty() ? Owners.of(live) : own;
+        ManagedFields own = ManagedFields.of(object);
+        return own.isEmpty() ? ManagedFields.of(live) : own;
     }
 
     /** An empty list, or one with an empty entry, removes all owners. */
@@ -97,16 +97,16 @@ public final class FieldManager {
         return given.isArray() && (given.isEmpty() || given.size() == 1 && given.get(0).isEmpty());
     }
 
-    private void record(Owners owners, ObjectNode live, ObjectNode object, String name) {
-        Manager self = Manager.updater(name, writer.apiVersion(), writer.subresource());
-        Comparison own = compare(live, object, writer.apiVersion());
+    private void record(ManagedFields owners, ObjectNode live, ObjectNode object, String name) {
+        FieldOwner self = FieldOwner.updater(name, writer.apiVersion(), writer.subresource());
+        FieldComparison own = compare(live, object, writer.apiVersion());
         followSchema(owners);
         takeAway(owners, live, object, null, true);
         FieldSet taken = own.changed().minusAllBelow(ignored).minus(OF_THE_SYSTEM);
         if (!taken.isEmpty()) {
-            Ownership before = owners.get(self);
+            VersionedFieldSet before = owners.get(self);
             FieldSet all = before == null ? taken : before.fields().plus(taken);
-            owners.put(self, new Ownership(all, writer.apiVersion(), writer.time()));
+            owners.put(self, new VersionedFieldSet(all, writer.apiVersion(), writer.time()));
         }
         owners.mergeOldest();
     }
@@ -124,25 +124,25 @@ public final class FieldManager {
         return empty;
     }
 
-    private Versioned versioned(ObjectNode object, String apiVersion) {
+    private TypedObject versioned(ObjectNode object, String apiVersion) {
         return Objects.requireNonNull(versions.convert(object, apiVersion), apiVersion);
     }
 
-    private Comparison compare(ObjectNode old, ObjectNode object, String apiVersion) {
-        Versioned now = versioned(object, apiVersion);
-        return Comparison.of(versioned(old, apiVersion).object(), now.object(), now.schema())
+    private FieldComparison compare(ObjectNode old, ObjectNode object, String apiVersion) {
+        TypedObject now = versioned(object, apiVersion);
+        return FieldComparison.of(versioned(old, apiVersion).object(), now.object(), now.schema())
                 .without(ignored);
     }
 
     /** Schemas of custom kinds, and built-in ones of another release, may have changed. */
-    private void followSchema(Owners owners) {
+    private void followSchema(ManagedFields owners) {
         for (var owner : owners.all().entrySet()) {
-            Ownership owned = owner.getValue();
+            VersionedFieldSet owned = owner.getValue();
             // It is in the version already: no webhook converts anything for the schema alone.
             ObjectNode own = Json.object().put("apiVersion", owned.apiVersion());
-            Versioned known = versions.convert(own, owned.apiVersion());
+            TypedObject known = versions.convert(own, owned.apiVersion());
             if (known != null) {
-                FieldSet fields = SchemaChange.follow(owned.fields(), known.schema());
+                FieldSet fields = FieldSetSchemaReconciler.follow(owned.fields(), known.schema());
                 owners.put(owner.getKey(), owned.with(fields));
             }
         }
@@ -150,18 +150,17 @@ public final class FieldManager {
 
     /**
      * Removes changed and deleted fields from all managers.
-     *
      * @param applier keeps its fields
-     * @throws ApplyConflict if another manager owns a changed field and the apply is not forced
+     * @throws ApplyConflictException if another manager owns a changed field and the apply is not forced
      */
     private void takeAway(
-            Owners owners,
+            ManagedFields owners,
             ObjectNode old,
             ObjectNode object,
-            @Nullable Manager applier,
+            @Nullable FieldOwner applier,
             boolean force) {
-        Map<String, Comparison> comparisons = new HashMap<>();
-        Map<Manager, FieldSet> conflicts = new HashMap<>();
+        Map<String, FieldComparison> comparisons = new HashMap<>();
+        Map<FieldOwner, FieldSet> conflicts = new HashMap<>();
         for (var owner : owners.all().entrySet()) {
             String version = owner.getValue().apiVersion();
             if (owner.getKey().equals(applier)) {
@@ -171,7 +170,7 @@ public final class FieldManager {
                 owners.remove(owner.getKey());
                 continue;
             }
-            Comparison changes =
+            FieldComparison changes =
                     comparisons.computeIfAbsent(version, each -> compare(old, object, each));
             FieldSet fields = owner.getValue().fields();
             FieldSet taken = fields.and(changes.changed());
@@ -183,30 +182,27 @@ public final class FieldManager {
                     owner.getValue().with(fields.minus(taken).minus(changes.removed())));
         }
         if (!force && !conflicts.isEmpty()) {
-            throw new ApplyConflict(conflicts);
+            throw new ApplyConflictException(conflicts);
         }
     }
 
     /**
-     * Applies a configuration. The manager {@code kubectl} may take over what client-side apply
-     * wrote and nobody changed since.
-     *
+     * Applies a configuration. The manager {@code kubectl} may take over what client-side apply wrote and nobody changed since.
      * @param live the object before; for creations one without fields
      * @param config not to be changed
      * @param force whether fields that others own are taken from them
      * @return the merged object, with its owners
-     * @throws ApplyConflict where others own what the configuration changes
-     * @throws IllegalArgumentException where the configuration has fields that are not declared or
-     *     of another type, or items that cannot be told apart
+     * @throws ApplyConflictException where others own what the configuration changes
+     * @throws IllegalArgumentException where the configuration has fields that are not declared or of another type, or items that cannot be told apart
      */
     public ObjectNode apply(ObjectNode live, ObjectNode config, boolean force) {
-        if (!writer.manager().equals(LastApplied.MANAGER)) {
+        if (!writer.manager().equals(LastAppliedAnnotation.MANAGER)) {
             return merge(live, config, force);
         }
         ObjectNode object = mergeOverLastApplied(live, config, force);
         // A subresource's configuration is not the one that client-side apply compares with.
         if (writer.subresource().isEmpty()) {
-            LastApplied.renew(object, config);
+            LastAppliedAnnotation.renew(object, config);
         }
         return object;
     }
@@ -214,9 +210,9 @@ public final class FieldManager {
     private ObjectNode mergeOverLastApplied(ObjectNode live, ObjectNode config, boolean force) {
         try {
             return merge(live, config, force);
-        } catch (ApplyConflict e) {
-            Versioned before = versioned(live, writer.apiVersion());
-            ApplyConflict left = e.without(LastApplied.unchanged(before));
+        } catch (ApplyConflictException e) {
+            TypedObject before = versioned(live, writer.apiVersion());
+            ApplyConflictException left = e.without(LastAppliedAnnotation.unchanged(before));
             if (left != null) {
                 throw left;
             }
@@ -225,26 +221,26 @@ public final class FieldManager {
     }
 
     private ObjectNode merge(ObjectNode live, ObjectNode config, boolean force) {
-        Owners owners = Owners.of(live);
+        ManagedFields owners = ManagedFields.of(live);
         ObjectNode plain = withoutOwners(live);
         if (owners.isEmpty()) {
             record(owners, empty(live), plain, BEFORE);
         }
         followSchema(owners);
-        Manager self = Manager.applier(writer.manager(), writer.subresource());
-        Ownership last = owners.get(self);
-        Versioned wanted = versioned(config, writer.apiVersion());
-        ConfigurationCheck.require(config, wanted.schema());
-        FieldSet fields = OwnedFields.of(config, wanted.schema()).minusAllBelow(ignored);
+        FieldOwner self = FieldOwner.applier(writer.manager(), writer.subresource());
+        VersionedFieldSet last = owners.get(self);
+        TypedObject wanted = versioned(config, writer.apiVersion());
+        ApplyConfigurationValidator.require(config, wanted.schema());
+        FieldSet fields = FieldSetExtractor.of(config, wanted.schema()).minusAllBelow(ignored);
         String before = last == null ? "" : last.time();
-        owners.put(self, new Ownership(fields, writer.apiVersion(), before));
-        ObjectNode merged = Merge.of(plain, config, wanted.schema());
+        owners.put(self, new VersionedFieldSet(fields, writer.apiVersion(), before));
+        ObjectNode merged = StructuredMerge.of(plain, config, wanted.schema());
         ObjectNode object = last == null ? merged : prune(merged, owners, last);
         takeAway(owners, plain, object, self, force);
-        boolean changed = !Comparison.same(plain, object);
+        boolean changed = !FieldComparison.same(plain, object);
         owners.put(
                 self,
-                new Ownership(
+                new VersionedFieldSet(
                         fields.minus(OF_THE_SYSTEM),
                         writer.apiVersion(),
                         changed ? writer.time() : before));
@@ -253,12 +249,12 @@ public final class FieldManager {
     }
 
     /** Deletes fields that the manager no longer applies and that have no other owner. */
-    private ObjectNode prune(ObjectNode merged, Owners owners, Ownership last) {
-        Versioned whole = versions.convert(merged, last.apiVersion());
+    private ObjectNode prune(ObjectNode merged, ManagedFields owners, VersionedFieldSet last) {
+        TypedObject whole = versions.convert(merged, last.apiVersion());
         if (whole == null) {
             return merged;
         }
-        Versioned pruned = whole.without(whole.declared(last.fields()));
+        TypedObject pruned = whole.without(whole.declared(last.fields()));
         Map<String, FieldSet> wanted = new TreeMap<>();
         owners.all()
                 .values()
@@ -266,7 +262,7 @@ public final class FieldManager {
         for (var version : wanted.entrySet()) {
             pruned = withWanted(whole, pruned, version.getKey(), version.getValue());
         }
-        Versioned left = versioned(pruned.object(), last.apiVersion());
+        TypedObject left = versioned(pruned.object(), last.apiVersion());
         FieldSet gone =
                 whole.fields()
                         .minus(left.fields())
@@ -276,10 +272,10 @@ public final class FieldManager {
     }
 
     /** Puts back what managers of a version own. */
-    private Versioned withWanted(
-            Versioned whole, Versioned pruned, String apiVersion, FieldSet wanted) {
-        Versioned all = versions.convert(whole.object(), apiVersion);
-        Versioned left = versions.convert(pruned.object(), apiVersion);
+    private TypedObject withWanted(
+            TypedObject whole, TypedObject pruned, String apiVersion, FieldSet wanted) {
+        TypedObject all = versions.convert(whole.object(), apiVersion);
+        TypedObject left = versions.convert(pruned.object(), apiVersion);
         return all == null || left == null
                 ? pruned
                 : all.without(all.fields().minus(left.fields().plus(all.declared(wanted))));

@@ -10,16 +10,16 @@ public final class BuiltInKinds {
 
     /** All of them; cheap after the first call, schemas are read on first use. */
     public static Kinds kinds() {
-        return Index.KINDS;
+        return LazyHolder.KINDS;
     }
 
     /** Read once, when it is first asked for. */
-    private static final class Index {
+    private static final class LazyHolder {
         static final Kinds KINDS =
                 new Kinds(
-                        Json.parse(Definitions.resource("kinds.json"))
+                        Json.parse(OpenApiDefinitions.resource("kinds.json"))
                                 .valueStream()
-                                .map(KindReader::read)
+                                .map(KindIndexReader::read)
                                 .toList());
     }
 }

@@ -1,16 +1,16 @@
 package dev.kaptan.api.model.decode;
 
-import dev.kaptan.api.model.custom.CustomSchema;
-import dev.kaptan.api.model.json.GoValues;
+import dev.kaptan.api.model.custom.CustomResourceSchema;
+import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedException;
+import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.kind.Kind;
-import dev.kaptan.api.model.protobuf.ProtobufObject;
-import dev.kaptan.api.model.schema.Canonical;
-import dev.kaptan.api.model.schema.TypeCheck;
-import dev.kaptan.api.model.schema.TypeMismatch;
-import dev.kaptan.api.model.schema.UnknownFields;
+import dev.kaptan.api.model.protobuf.ProtobufDecoder;
+import dev.kaptan.api.model.schema.Canonicalizer;
+import dev.kaptan.api.model.schema.FieldTypeChecker;
+import dev.kaptan.api.model.schema.TypeMismatchException;
+import dev.kaptan.api.model.schema.UnknownFieldPruner;
 import dev.kaptan.api.model.status.ApiException;
 
 import org.jspecify.annotations.Nullable;
@@ -41,10 +41,10 @@ public final class ObjectDecoder {
      * @param object the object, without unknown fields and nulls, in canonical form, not defaulted
      * @param warnings one for each unknown or duplicate field where the validation warns
      */
-    public record Decoded(ObjectNode object, List<String> warnings) {}
+    public record DecodedObject(ObjectNode object, List<String> warnings) {}
 
     /** How a body is written. */
-    public enum Format {
+    public enum BodyFormat {
         JSON,
         YAML,
         PROTOBUF
@@ -56,17 +56,17 @@ public final class ObjectDecoder {
      *
      * @throws ApiException BadRequest, in upstream's words
      */
-    public static Decoded decode(
-            Kind kind, byte[] body, Format format, FieldValidation validation) {
+    public static DecodedObject decode(
+            Kind kind, byte[] body, BodyFormat format, FieldValidation validation) {
         return decode(kind, kind.apiVersion(), body, format, validation);
     }
 
     /** As {@link #decode}, where {@code formerVersion} stands for the kind's own. */
-    public static Decoded decode(
+    public static DecodedObject decode(
             Kind kind,
             String formerVersion,
             byte[] body,
-            Format format,
+            BodyFormat format,
             FieldValidation validation) {
         ObjectNode tree = parse(kind, body, format);
         if (tree.path("apiVersion").asString("").equals(formerVersion)) {
@@ -76,7 +76,7 @@ public final class ObjectDecoder {
     }
 
     /** As {@link #decode}, for the result of a patch. Changes {@code tree}. */
-    public static Decoded check(Kind kind, ObjectNode tree, FieldValidation validation) {
+    public static DecodedObject check(Kind kind, ObjectNode tree, FieldValidation validation) {
         return finish(
                 kind,
                 tree,
@@ -84,16 +84,16 @@ public final class ObjectDecoder {
                 unknown -> unknown.stream().map(ObjectDecoder::unknown).toList());
     }
 
-    private static ObjectNode parse(Kind kind, byte[] body, Format format) {
+    private static ObjectNode parse(Kind kind, byte[] body, BodyFormat format) {
         JsonNode tree;
         try {
             tree =
                     switch (format) {
                         case JSON -> kind.typed() ? Json.parseMerging(body) : Json.parse(body);
                         case YAML -> Yaml.parse(body);
-                        case PROTOBUF -> ProtobufObject.read(kind.definition(), body);
+                        case PROTOBUF -> ProtobufDecoder.read(kind.definition(), body);
                     };
-        } catch (MalformedException e) {
+        } catch (MalformedBodyException e) {
             String why =
                     switch (format) {
                         case JSON ->
@@ -111,11 +111,11 @@ public final class ObjectDecoder {
         }
         throw ApiException.badRequest(
                 "the object provided is unrecognized (must be of type %s): couldn't get version/kind; json parse error: json: cannot unmarshal %s into Go value of type struct { APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; Kind string \"json:\\\"kind,omitempty\\\"\" } (%s)"
-                        .formatted(kind.kind(), TypeMismatch.jsonType(tree), excerpt(body)));
+                        .formatted(kind.kind(), TypeMismatchException.jsonType(tree), excerpt(body)));
     }
 
-    private static @Nullable String syntaxError(byte[] body, MalformedException refusal) {
-        var error = GoJsonSyntax.error(body);
+    private static @Nullable String syntaxError(byte[] body, MalformedBodyException refusal) {
+        var error = GoJsonSyntaxChecker.error(body);
         return error == null ? refusal.getMessage() : error;
     }
 
@@ -133,7 +133,7 @@ public final class ObjectDecoder {
     }
 
     /** What to say of unknown fields and of keys that occur twice, in the body's order. */
-    private static List<String> complaints(byte[] body, Format format, List<String> unknown) {
+    private static List<String> complaints(byte[] body, BodyFormat format, List<String> unknown) {
         return switch (format) {
             case JSON ->
                     Json.remarkableFields(body, Set.copyOf(unknown)).stream()
@@ -159,25 +159,25 @@ public final class ObjectDecoder {
         return "unknown field \"" + path + "\"";
     }
 
-    private static Decoded finish(
+    private static DecodedObject finish(
             Kind kind,
             ObjectNode tree,
             FieldValidation validation,
             UnaryOperator<List<String>> complaints) {
         setKind(kind, tree);
-        CustomSchema schema = kind.strategy().customSchema();
+        CustomResourceSchema schema = kind.strategy().customSchema();
         List<String> unknown;
         try {
             unknown =
                     schema == null
                             ? fitToType(kind, tree)
-                            : UntypedObject.decode(
+                            : CustomResourceDecoder.decode(
                                     tree, schema, kind.schema().property("metadata"));
-        } catch (TypeMismatch | MalformedException e) {
+        } catch (TypeMismatchException | MalformedBodyException e) {
             throw ApiException.badRequest(cannotBeHandled(kind) + e.getMessage());
         }
         if (validation == FieldValidation.IGNORE) {
-            return new Decoded(tree, List.of());
+            return new DecodedObject(tree, List.of());
         }
         List<String> found =
                 schema == null
@@ -187,7 +187,7 @@ public final class ObjectDecoder {
             throw ApiException.badRequest(
                     cannotBeHandled(kind) + "strict decoding error: " + String.join(", ", found));
         }
-        return new Decoded(tree, found.stream().flatMap(ObjectDecoder::warnings).toList());
+        return new DecodedObject(tree, found.stream().flatMap(ObjectDecoder::warnings).toList());
     }
 
     /** Upstream joins the errors of YAML in one, and warns of each. */
@@ -199,11 +199,11 @@ public final class ObjectDecoder {
 
     private static List<String> fitToType(Kind kind, ObjectNode tree) {
         if (!kind.typed()) {
-            GoValues.limitNumbers(tree);
+            GoValueNormalizer.limitNumbers(tree);
         }
-        TypeCheck.check(tree, kind.schema());
-        List<String> unknown = UnknownFields.removeFrom(tree, kind.schema());
-        Canonical.apply(tree, kind.schema());
+        FieldTypeChecker.check(tree, kind.schema());
+        List<String> unknown = UnknownFieldPruner.removeFrom(tree, kind.schema());
+        Canonicalizer.apply(tree, kind.schema());
         return unknown;
     }
 

@@ -61,25 +61,24 @@ public final class Json {
 
     /**
      * Parses a whole document; of a field that occurs twice the last one counts.
-     *
-     * @throws MalformedException where the text is no JSON, naming line, column and offset
+     * @throws MalformedBodyException where the text is no JSON, naming line, column and offset
      */
     public static JsonNode parse(byte[] json) {
         try {
             return whole(READER.readTree(json), json);
         } catch (JacksonException e) {
-            throw MalformedException.of(e);
+            throw MalformedBodyException.of(e);
         }
     }
 
     private static JsonNode whole(JsonNode tree, byte[] json) {
         if (json.length > 0 && json[0] == BYTE_ORDER_MARK) {
-            throw new MalformedException("a byte order mark is no JSON", 0);
+            throw new MalformedBodyException("a byte order mark is no JSON", 0);
         }
         if (tree.isMissingNode()) {
-            throw new MalformedException("unexpected end of JSON input", 0);
+            throw new MalformedBodyException("unexpected end of JSON input", 0);
         }
-        return hasSurrogateEscape(json) ? GoValues.replaceLoneSurrogates(tree) : tree;
+        return hasSurrogateEscape(json) ? GoValueNormalizer.replaceLoneSurrogates(tree) : tree;
     }
 
     private static boolean hasSurrogateEscape(byte[] json) {
@@ -105,10 +104,10 @@ public final class Json {
             JsonNode plain = parse(json);
             try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {
                 parser.nextToken();
-                return plain.isContainer() ? MergedFields.read(parser) : plain;
+                return plain.isContainer() ? MergingJsonReader.read(parser) : plain;
             }
         } catch (JacksonException e) {
-            throw MalformedException.of(e);
+            throw MalformedBodyException.of(e);
         }
     }
 
@@ -122,12 +121,12 @@ public final class Json {
         if (parse(json) instanceof ObjectNode object) {
             return object;
         }
-        throw new MalformedException("the document is not a JSON object", 0);
+        throw new MalformedBodyException("the document is not a JSON object", 0);
     }
 
     /** Paths of fields that occur more than once in one object. */
     public static List<String> duplicateFields(byte[] json) {
-        return remarkableFields(json, Set.of()).stream().map(RemarkableField::path).toList();
+        return remarkableFields(json, Set.of()).stream().map(FlaggedField::path).toList();
     }
 
     /**
@@ -136,14 +135,14 @@ public final class Json {
      * @param path for example {@code spec.containers[0].image}
      * @param repeated whether it occurred in the same object before
      */
-    public record RemarkableField(String path, boolean repeated) {}
+    public record FlaggedField(String path, boolean repeated) {}
 
     /** Fields that occur again in one object, and those of {@code paths}, in the text's order. */
-    public static List<RemarkableField> remarkableFields(byte[] json, Set<String> paths) {
+    public static List<FlaggedField> remarkableFields(byte[] json, Set<String> paths) {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {
-            return RemarkableFields.of(parser, paths);
+            return DuplicateFieldScanner.of(parser, paths);
         } catch (JacksonException e) {
-            throw MalformedException.of(e);
+            throw MalformedBodyException.of(e);
         }
     }
 
@@ -156,14 +155,13 @@ public final class Json {
 
     /**
      * As {@link #bytes}, for an object that others shall be able to read in a list.
-     *
-     * @throws MalformedException where it is too deep for that
+     * @throws MalformedBodyException where it is too deep for that
      */
     public static byte[] innerBytes(JsonNode tree) {
         try {
             return INNER.writeValueAsBytes(tree);
         } catch (JacksonException e) {
-            throw MalformedException.of("exceeded max depth");
+            throw MalformedBodyException.of("exceeded max depth");
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 public final class Yaml {
 
     private static final YAMLMapper MAPPER =
-            YAMLMapper.builder(YAMLFactory.builder().stringQuotingChecker(new Quotes()).build())
+            YAMLMapper.builder(YAMLFactory.builder().stringQuotingChecker(new Yaml11QuotingChecker()).build())
                     .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
                     .enable(YAMLWriteFeature.MINIMIZE_QUOTES)
                     .enable(YAMLWriteFeature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
@@ -22,20 +22,22 @@ public final class Yaml {
 
     private Yaml() {}
 
-    /** Quotes what {@link YamlScalar} would not take for a text. */
-    private static final class Quotes extends StringQuotingChecker.Default {
+    /**
+     * Quotes what {@link YamlScalarResolver} would not take for a text.
+     */
+    private static final class Yaml11QuotingChecker extends StringQuotingChecker.Default {
         private static final long serialVersionUID = 1L;
 
         @Override
         public boolean needToQuoteName(String name) {
             return super.needToQuoteName(name)
                     || name.equals("<<")
-                    || !YamlScalar.of(name).isString();
+                    || !YamlScalarResolver.of(name).isString();
         }
 
         @Override
         public boolean needToQuoteValue(String value) {
-            return super.needToQuoteValue(value) || !YamlScalar.of(value).isString();
+            return super.needToQuoteValue(value) || !YamlScalarResolver.of(value).isString();
         }
     }
 
@@ -43,22 +45,20 @@ public final class Yaml {
      * @param duplicateKeys lines such as {@code line 4: key "a" already set in map}, for every
      *     repeated key
      */
-    public record Document(JsonNode tree, List<String> duplicateKeys) {
-        public Document {
+    public record ParsedYaml(JsonNode tree, List<String> duplicateKeys) {
+        public ParsedYaml {
             duplicateKeys = List.copyOf(duplicateKeys);
         }
     }
 
     /** As {@link #parse}, with what is odd about the text. */
-    public static Document read(byte[] yaml) {
+    public static ParsedYaml read(byte[] yaml) {
         return YamlReader.read(yaml);
     }
 
     /**
-     * Parses the first document, by YAML 1.1 as upstream does. Of a key that occurs twice the last
-     * one counts.
-     *
-     * @throws MalformedException where the text is no YAML
+     * Parses the first document, by YAML 1.1 as upstream does. Of a key that occurs twice the last one counts.
+     * @throws MalformedBodyException where the text is no YAML
      */
     public static JsonNode parse(byte[] yaml) {
         return YamlReader.read(yaml).tree();
@@ -69,10 +69,12 @@ public final class Yaml {
         if (parse(yaml) instanceof ObjectNode object) {
             return object;
         }
-        throw new MalformedException("the document is not a YAML mapping", 0);
+        throw new MalformedBodyException("the document is not a YAML mapping", 0);
     }
 
-    /** Those of {@link Document}. */
+    /**
+     * Those of {@link ParsedYaml}.
+     */
     public static List<String> duplicateKeys(byte[] yaml) {
         return YamlReader.read(yaml).duplicateKeys();
     }

@@ -50,17 +50,17 @@ final class YamlReader {
     }
 
     /**
-     * @throws MalformedException where the text is no YAML
+     * @throws MalformedBodyException where the text is no YAML
      */
-    static Yaml.Document read(byte[] yaml) {
+    static Yaml.ParsedYaml read(byte[] yaml) {
         var reader = new YamlReader(yaml);
         try {
-            return new Yaml.Document(reader.document(), reader.duplicates);
+            return new Yaml.ParsedYaml(reader.document(), reader.duplicates);
         } catch (MarkedYamlEngineException e) {
-            throw MalformedException.of(
+            throw MalformedBodyException.of(
                     "line " + (line(e.getProblemMark()) + 1) + ": " + problem(e));
         } catch (YamlEngineException e) {
-            throw MalformedException.of(String.valueOf(e.getMessage()));
+            throw MalformedBodyException.of(String.valueOf(e.getMessage()));
         }
     }
 
@@ -92,7 +92,7 @@ final class YamlReader {
                     case ScalarEvent scalar -> scalar(scalar);
                     case SequenceStartEvent start -> sequence();
                     case MappingStartEvent start -> mapping();
-                    default -> throw MalformedException.of("did not find expected node content");
+                    default -> throw MalformedBodyException.of("did not find expected node content");
                 };
         ((NodeEvent) event).getAnchor().ifPresent(anchor -> anchors.put(anchor, node));
         return node;
@@ -101,7 +101,7 @@ final class YamlReader {
     private JsonNode copy(AliasEvent alias) {
         JsonNode known = anchors.get(alias.getAlias());
         if (known == null) {
-            throw MalformedException.of("unknown anchor '" + alias.getAlias() + "' referenced");
+            throw MalformedBodyException.of("unknown anchor '" + alias.getAlias() + "' referenced");
         }
         count(known);
         return known.deepCopy();
@@ -110,7 +110,7 @@ final class YamlReader {
     private void count(JsonNode node) {
         repeated += NODE + (node.isString() ? node.stringValue().length() : 0);
         if (repeated > MOST_REPEATED) {
-            throw MalformedException.of("document contains excessive aliasing");
+            throw MalformedBodyException.of("document contains excessive aliasing");
         }
         for (Map.Entry<String, JsonNode> entry : node.properties()) {
             repeated += entry.getKey().length();
@@ -125,7 +125,7 @@ final class YamlReader {
                         ? event.isPlain()
                         : List.of("bool", "int", "float", "null").contains(tag.replace(TAGS, ""));
         return resolved
-                ? YamlScalar.of(event.getValue())
+                ? YamlScalarResolver.of(event.getValue())
                 : JsonNodeFactory.instance.stringNode(event.getValue());
     }
 
@@ -164,13 +164,13 @@ final class YamlReader {
 
     private void enter() {
         if (++depth > StreamReadConstraints.DEFAULT_MAX_DEPTH) {
-            throw MalformedException.of("exceeded max depth of " + (depth - 1));
+            throw MalformedBodyException.of("exceeded max depth of " + (depth - 1));
         }
     }
 
     private static String name(JsonNode key) {
         if (key.isContainer() || key.isNull()) {
-            throw MalformedException.of("invalid map key: " + GoText.of(key));
+            throw MalformedBodyException.of("invalid map key: " + GoValueFormatter.of(key));
         }
         return key.asString();
     }
@@ -181,7 +181,7 @@ final class YamlReader {
         } else if (value.isArray() && value.valueStream().allMatch(JsonNode::isObject)) {
             value.valueStream().toList().reversed().forEach(each -> merge(object, each));
         } else {
-            throw MalformedException.of("map merge requires map or sequence of maps as the value");
+            throw MalformedBodyException.of("map merge requires map or sequence of maps as the value");
         }
     }
 }

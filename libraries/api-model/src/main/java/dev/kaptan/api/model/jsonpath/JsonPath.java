@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
  */
 public final class JsonPath {
 
-    private final List<Step> steps;
+    private final List<JsonPathStep> steps;
 
-    private JsonPath(List<Step> steps) {
+    private JsonPath(List<JsonPathStep> steps) {
         this.steps = steps;
     }
 
@@ -33,7 +33,7 @@ public final class JsonPath {
     /** As {@link #find}, with nulls. */
     public List<JsonNode> findAll(JsonNode tree) {
         List<JsonNode> found = List.of(tree);
-        for (Step step : steps) {
+        for (JsonPathStep step : steps) {
             found = found.stream().flatMap(step::of).toList();
         }
         return found;

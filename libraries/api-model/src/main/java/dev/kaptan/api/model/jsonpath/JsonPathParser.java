@@ -27,21 +27,21 @@ final class JsonPathParser {
         this.text = inner.startsWith("$") ? inner.substring(1) : inner;
     }
 
-    List<Step> parse() {
-        var steps = new ArrayList<Step>();
+    List<JsonPathStep> parse() {
+        var steps = new ArrayList<JsonPathStep>();
         while (at < text.length()) {
             step(steps);
         }
         return List.copyOf(steps);
     }
 
-    private void step(List<Step> steps) {
+    private void step(List<JsonPathStep> steps) {
         char c = text.charAt(at);
         if (c == '[') {
             steps.add(bracket(bracketed()));
         } else if (text.startsWith("..", at)) {
             at += 2;
-            steps.add(new Step.Descendants());
+            steps.add(new JsonPathStep.Descendants());
             if (at < text.length() && text.charAt(at) != '[') {
                 steps.add(named(name()));
             }
@@ -53,8 +53,8 @@ final class JsonPathParser {
         }
     }
 
-    private static Step named(String name) {
-        return name.equals("*") ? new Step.All() : new Step.Field(name);
+    private static JsonPathStep named(String name) {
+        return name.equals("*") ? new JsonPathStep.Wildcard() : new JsonPathStep.Field(name);
     }
 
     /** A name up to the next dot or bracket; a backslash escapes a dot. */
@@ -88,32 +88,32 @@ final class JsonPathParser {
         throw malformed("unterminated array");
     }
 
-    private Step bracket(String inner) {
+    private JsonPathStep bracket(String inner) {
         if (inner.equals("*")) {
-            return new Step.All();
+            return new JsonPathStep.Wildcard();
         }
         if (inner.startsWith("'") || inner.startsWith("\"")) {
-            return new Step.Field(inner.substring(1, inner.length() - 1));
+            return new JsonPathStep.Field(inner.substring(1, inner.length() - 1));
         }
         if (inner.startsWith("?")) {
             return filter(inner);
         }
         if (inner.matches("-?[0-9]{1,9}")) {
-            return new Step.Index(Integer.parseInt(inner));
+            return new JsonPathStep.Index(Integer.parseInt(inner));
         }
         throw malformed("invalid array index " + inner);
     }
 
-    private Step filter(String inner) {
+    private JsonPathStep filter(String inner) {
         Matcher matcher = FILTER.matcher(inner);
         if (!matcher.matches()) {
             throw malformed("invalid filter " + inner);
         }
-        List<Step> path = new JsonPathParser(matcher.group(1)).parse();
+        List<JsonPathStep> path = new JsonPathParser(matcher.group(1)).parse();
         String operator = matcher.group(2);
         return operator == null
-                ? new Step.Filter(path, "", null)
-                : new Step.Filter(path, operator, literal(matcher.group(3)));
+                ? new JsonPathStep.Filter(path, "", null)
+                : new JsonPathStep.Filter(path, operator, literal(matcher.group(3)));
     }
 
     private static JsonNode literal(String text) {

@@ -7,11 +7,11 @@ public class GenerationStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        Lifecycle.firstGeneration(object);
+        StrategySteps.firstGeneration(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        Lifecycle.countGeneration(object, old);
+        StrategySteps.countGeneration(object, old);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.kind;
 
-import dev.kaptan.api.model.custom.CustomSchema;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.custom.CustomResourceSchema;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -40,13 +40,13 @@ public interface KindStrategy {
      * What a subresource may change of the object that it shows, for example {@code approval}; null
      * where it shows something else, or is not served.
      */
-    default @Nullable PartStrategy part(String subresource) {
+    default @Nullable SubresourceStrategy part(String subresource) {
         return null;
     }
 
     /** What is wrong with a name; most kinds take DNS subdomains. */
     default List<String> nameObjections(String name) {
-        return NameRules.dnsSubdomain(name);
+        return NameValidation.dnsSubdomain(name);
     }
 
     /**
@@ -109,19 +109,21 @@ public interface KindStrategy {
      * What happens to dependents where a deletion does not say ({@code background}, {@code
      * orphan}).
      */
-    default Propagation defaultPropagation() {
-        return Propagation.BACKGROUND;
+    default PropagationPolicy defaultPropagation() {
+        return PropagationPolicy.BACKGROUND;
     }
 
     /** Upstream's {@code DeletionPropagation}. */
-    enum Propagation {
+    enum PropagationPolicy {
         ORPHAN,
         BACKGROUND,
         FOREGROUND
     }
 
-    /** The form that another group or version shares storage in; see {@link StoredForm}. */
-    default @Nullable StoredForm storedForm() {
+    /**
+     * The form that another group or version shares storage in; see {@link StorageConversion}.
+     */
+    default @Nullable StorageConversion storedForm() {
         return null;
     }
 
@@ -136,7 +138,7 @@ public interface KindStrategy {
     }
 
     /** The schema that users wrote; null for built-in kinds, whose objects have types. */
-    default @Nullable CustomSchema customSchema() {
+    default @Nullable CustomResourceSchema customSchema() {
         return null;
     }
 

@@ -12,13 +12,13 @@ import java.util.function.Predicate;
 /** A set of kinds, in the order that discovery shows them. Immutable. */
 public final class Kinds {
 
-    private record Resource(String group, String version, String plural) {}
+    private record ResourceKey(String group, String version, String plural) {}
 
-    private record Name(String group, String version, String kind) {}
+    private record KindKey(String group, String version, String kind) {}
 
     private final List<Kind> all;
-    private final Map<Resource, Kind> byResource = new LinkedHashMap<>();
-    private final Map<Name, Kind> byKind = new LinkedHashMap<>();
+    private final Map<ResourceKey, Kind> byResource = new LinkedHashMap<>();
+    private final Map<KindKey, Kind> byKind = new LinkedHashMap<>();
     private final Map<String, List<String>> versions = new LinkedHashMap<>();
 
     /**
@@ -30,12 +30,12 @@ public final class Kinds {
     }
 
     private void index(Kind kind) {
-        if (byKind.put(new Name(kind.group(), kind.version(), kind.kind()), kind) != null) {
+        if (byKind.put(new KindKey(kind.group(), kind.version(), kind.kind()), kind) != null) {
             throw new IllegalArgumentException(
                     kind.kind() + " of " + kind.apiVersion() + " is declared twice");
         }
         if (!kind.plural().isEmpty()) {
-            byResource.put(new Resource(kind.group(), kind.version(), kind.plural()), kind);
+            byResource.put(new ResourceKey(kind.group(), kind.version(), kind.plural()), kind);
             var known = versions.computeIfAbsent(kind.group(), group -> new ArrayList<>());
             if (!known.contains(kind.version())) {
                 known.add(kind.version());
@@ -61,12 +61,12 @@ public final class Kinds {
 
     /** The kind behind a path, or null. */
     public @Nullable Kind byResource(String group, String version, String plural) {
-        return byResource.get(new Resource(group, version, plural));
+        return byResource.get(new ResourceKey(group, version, plural));
     }
 
     /** The kind of a body, or null. */
     public @Nullable Kind byKind(String group, String version, String kind) {
-        return byKind.get(new Name(group, version, kind));
+        return byKind.get(new KindKey(group, version, kind));
     }
 
     /** The kind of a body by its {@code apiVersion}, or null. */

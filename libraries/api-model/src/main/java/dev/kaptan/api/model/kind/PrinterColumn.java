@@ -14,20 +14,20 @@ import tools.jackson.databind.JsonNode;
  * @param priority 0 always shown, 1 shown in wide output
  */
 public record PrinterColumn(
-        String name, String type, String format, String description, int priority, Source source) {
+        String name, String type, String format, String description, int priority, CellSource source) {
 
     /** Where a cell's value comes from. */
-    public sealed interface Source {
+    public sealed interface CellSource {
         /**
          * A JSONPath such as {@code .spec.replicas}, and what is shown where it finds nothing; null
          * for nothing.
          */
-        record Path(String jsonPath, @Nullable JsonNode otherwise) implements Source {}
+        record BuiltInPath(String jsonPath, @Nullable JsonNode otherwise) implements CellSource {}
 
         /** A JSONPath of a CustomResourceDefinition; the column's type decides what is shown. */
-        record Custom(JsonPath path) implements Source {}
+        record CrdPath(JsonPath path) implements CellSource {}
 
         /** A function of the table package, by name. */
-        record Computed(String function) implements Source {}
+        record ComputedValue(String function) implements CellSource {}
     }
 }

@@ -8,12 +8,12 @@ public class SpecStatusStrategy extends StatusStrategy {
     @Override
     public void prepareForCreate(ObjectNode object) {
         super.prepareForCreate(object);
-        Lifecycle.firstGeneration(object);
+        StrategySteps.firstGeneration(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         super.prepareForUpdate(object, old);
-        Lifecycle.countGeneration(object, old);
+        StrategySteps.countGeneration(object, old);
     }
 }

@@ -10,18 +10,18 @@ public class StatusStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        Lifecycle.resetStatus(object);
+        StrategySteps.resetStatus(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        Lifecycle.keep(object, old, "status");
+        StrategySteps.keep(object, old, "status");
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
-        Lifecycle.keep(object, old, "spec");
-        Lifecycle.keepMetadata(object, old, "labels");
-        Lifecycle.keepMetadata(object, old, "generation");
+        StrategySteps.keep(object, old, "spec");
+        StrategySteps.keepMetadata(object, old, "labels");
+        StrategySteps.keepMetadata(object, old, "generation");
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.openapi;
 
-import dev.kaptan.api.model.builtin.Definitions;
+import dev.kaptan.api.model.builtin.OpenApiDefinitions;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
-import dev.kaptan.api.model.openapi.Operation.Gvk;
+import dev.kaptan.api.model.openapi.OpenApiOperation.GroupVersionKind;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -45,13 +45,13 @@ public final class OpenApiDocuments {
     }
 
     /** {@code /openapi/v2}: everything in one JSON document. */
-    public List<Fragment> v2() {
-        return document(DocumentFormat.V2_JSON, kinds.all());
+    public List<OpenApiFragment> v2() {
+        return document(OpenApiFormat.V2_JSON, kinds.all());
     }
 
     /** {@link #v2} as the message {@code openapi.v2.Document} of the gnostic project. */
-    public List<Fragment> v2Protobuf() {
-        return document(DocumentFormat.V2_PROTOBUF, kinds.all());
+    public List<OpenApiFragment> v2Protobuf() {
+        return document(OpenApiFormat.V2_PROTOBUF, kinds.all());
     }
 
     /** Paths below {@code /openapi/v3/}, for example {@code api/v1} and {@code apis/apps/v1}. */
@@ -68,12 +68,12 @@ public final class OpenApiDocuments {
      *
      * @throws IllegalArgumentException for another path
      */
-    public List<Fragment> v3(String path) {
+    public List<OpenApiFragment> v3(String path) {
         List<Kind> served = byV3Path.get(path);
         if (served == null) {
             throw new IllegalArgumentException("no kind is served below " + path);
         }
-        return document(DocumentFormat.V3_JSON, served);
+        return document(OpenApiFormat.V3_JSON, served);
     }
 
     /** Whether the document at one of {@link #v3Paths} is the same as that of other kinds. */
@@ -82,36 +82,36 @@ public final class OpenApiDocuments {
     }
 
     private static String v3Path(String group, String version) {
-        return GroupNames.path(group, version).substring(1);
+        return ApiGroupNames.path(group, version).substring(1);
     }
 
-    private List<Fragment> document(DocumentFormat format, List<Kind> described) {
-        var fragments = new ArrayList<Fragment>();
-        var separator = new Fragment.Shared(format::separator);
-        fragments.add(new Fragment.Shared(() -> format.start(gitVersion)));
+    private List<OpenApiFragment> document(OpenApiFormat format, List<Kind> described) {
+        var fragments = new ArrayList<OpenApiFragment>();
+        var separator = new OpenApiFragment.SharedFragment(format::separator);
+        fragments.add(new OpenApiFragment.SharedFragment(() -> format.start(gitVersion)));
         for (Kind kind : described) {
             if (!kind.plural().isEmpty()) {
                 if (fragments.size() > 1) {
                     fragments.add(separator);
                 }
                 fragments.add(
-                        new Fragment.OfKind(
+                        new OpenApiFragment.KindFragment(
                                 kind, format + " paths", () -> format.paths(paths(kind))));
             }
         }
-        fragments.add(new Fragment.Shared(format::middle));
-        fragments.add(new Fragment.Shared(() -> format.definitions(builtIn(described))));
+        fragments.add(new OpenApiFragment.SharedFragment(format::middle));
+        fragments.add(new OpenApiFragment.SharedFragment(() -> format.definitions(builtIn(described))));
         Set<String> taken = new HashSet<>();
         for (Kind kind : described) {
             List<String> names = customNames(kind, taken);
             if (!names.isEmpty()) {
                 fragments.add(separator);
                 fragments.add(
-                        new Fragment.OfKind(
+                        new OpenApiFragment.KindFragment(
                                 kind, format + " " + names, () -> custom(format, kind, names)));
             }
         }
-        fragments.add(new Fragment.Shared(format::end));
+        fragments.add(new OpenApiFragment.SharedFragment(format::end));
         return fragments;
     }
 
@@ -121,7 +121,7 @@ public final class OpenApiDocuments {
         for (Kind kind : described) {
             Set<String> referred = new HashSet<>(Set.of(kind.definition()));
             for (PathItem item : paths(kind)) {
-                for (Operation operation : item.operations()) {
+                for (OpenApiOperation operation : item.operations()) {
                     referred.add(operation.request());
                     referred.add(operation.response());
                 }
@@ -132,7 +132,7 @@ public final class OpenApiDocuments {
             }
             roots.addAll(referred);
         }
-        return DefinitionClosure.of(roots, Definitions::openApi);
+        return OpenApiDefinitionClosure.of(roots, OpenApiDefinitions::openApi);
     }
 
     /**
@@ -141,12 +141,12 @@ public final class OpenApiDocuments {
     private static List<String> customNames(Kind kind, Set<String> taken) {
         return isCustom(kind)
                 ? ownNames(kind).stream()
-                        .filter(name -> !Definitions.has(name) && taken.add(name))
+                        .filter(name -> !OpenApiDefinitions.has(name) && taken.add(name))
                         .toList()
                 : List.of();
     }
 
-    private static byte[] custom(DocumentFormat format, Kind kind, List<String> names) {
+    private static byte[] custom(OpenApiFormat format, Kind kind, List<String> names) {
         Map<String, ObjectNode> all = kind.strategy().definitions();
         var definitions = new TreeMap<String, ObjectNode>();
         names.forEach(name ->
@@ -163,10 +163,10 @@ public final class OpenApiDocuments {
     }
 
     private List<PathItem> paths(Kind kind) {
-        return kind.plural().isEmpty() ? List.of() : new KindPaths(kind, this::definition).all();
+        return kind.plural().isEmpty() ? List.of() : new OpenApiPathBuilder(kind, this::definition).all();
     }
 
-    private String definition(Gvk about) {
+    private String definition(GroupVersionKind about) {
         Kind kind = kinds.byKind(about.group(), about.version(), about.kind());
         return kind == null ? "" : kind.definition();
     }

@@ -30,10 +30,10 @@ public final class JsonPatch {
     }
 
     /** An operation {@code test} found another value; without a stack trace. */
-    private static final class FailedTest extends RuntimeException {
+    private static final class TestOperationFailedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        FailedTest(String message) {
+        TestOperationFailedException(String message) {
             super(message, null, false, false);
         }
     }
@@ -67,7 +67,7 @@ public final class JsonPatch {
     public static @Nullable JsonNode applyIfTestsHold(JsonNode document, JsonNode patch) {
         try {
             return run(document, patch, true);
-        } catch (FailedTest failed) {
+        } catch (TestOperationFailedException failed) {
             return null;
         }
     }
@@ -75,7 +75,7 @@ public final class JsonPatch {
     private static JsonNode applyOrRefuse(JsonNode document, JsonNode patch, boolean replaceAdds) {
         try {
             return run(document, patch, replaceAdds);
-        } catch (FailedTest e) {
+        } catch (TestOperationFailedException e) {
             throw ApiException.unprocessable(String.valueOf(e.getMessage()));
         }
     }
@@ -209,7 +209,7 @@ public final class JsonPatch {
         JsonNode found = path.in(document);
         boolean bothNull = found.isMissingNode() && expected.isNull();
         if (!bothNull && !same(found, expected)) {
-            throw new FailedTest("testing value " + path.text() + " failed: test failed");
+            throw new TestOperationFailedException("testing value " + path.text() + " failed: test failed");
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.patch;
 
-import dev.kaptan.api.model.json.GoText;
+import dev.kaptan.api.model.json.GoValueFormatter;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.status.ApiException;
@@ -63,7 +63,7 @@ public final class StrategicMergePatch {
     static ApiException unknownDirective(JsonNode patch) {
         return ApiException.badRequest(
                 "unknown patch type: %s in map: %s"
-                        .formatted(GoText.of(patch.path(DIRECTIVE)), GoText.of(patch)));
+                        .formatted(GoValueFormatter.of(patch.path(DIRECTIVE)), GoValueFormatter.of(patch)));
     }
 
     private static void retainKeys(ObjectNode document, ObjectNode patch) {
@@ -91,7 +91,7 @@ public final class StrategicMergePatch {
             JsonNode value,
             ObjectNode patch,
             @Nullable Schema parent) {
-        Schema schema = SchemaPlace.field(parent, name);
+        Schema schema = FieldSchemaLookup.field(parent, name);
         if (value.isNull()) {
             document.remove(name);
         } else if (value instanceof ObjectNode changes) {
@@ -99,7 +99,7 @@ public final class StrategicMergePatch {
         } else if (value instanceof ArrayNode changes) {
             document.set(
                     name,
-                    ListMerge.of(schema)
+                    ListMergeStrategy.of(schema)
                             .apply(document.path(name), changes, directives(patch, name), name));
         } else {
             document.set(name, value.deepCopy());
@@ -115,8 +115,8 @@ public final class StrategicMergePatch {
         document.set(name, merge(before, changes, schema));
     }
 
-    private static ListMerge.Directives directives(ObjectNode patch, String name) {
-        return new ListMerge.Directives(
+    private static ListMergeStrategy.ListDirectives directives(ObjectNode patch, String name) {
+        return new ListMergeStrategy.ListDirectives(
                 patch.path(ORDER + name), patch.path(DELETE_PRIMITIVES + name));
     }
 
@@ -124,11 +124,11 @@ public final class StrategicMergePatch {
     private static void orphanedListDirectives(
             ObjectNode document, ObjectNode patch, @Nullable Schema parent) {
         for (String key : patch.propertyNames()) {
-            String name = ListMerge.listOf(key);
+            String name = ListMergeStrategy.listOf(key);
             if (name != null && !patch.has(name) && document.get(name) instanceof ArrayNode list) {
                 document.set(
                         name,
-                        ListMerge.of(SchemaPlace.field(parent, name))
+                        ListMergeStrategy.of(FieldSchemaLookup.field(parent, name))
                                 .apply(list, Json.array(), directives(patch, name), name));
             }
         }

@@ -52,7 +52,7 @@ public final class Quantity implements Comparable<Quantity> {
      * @throws IllegalArgumentException in upstream's words
      */
     public static Quantity parse(String text) {
-        return QuantityText.parse(text);
+        return QuantityLiteral.parse(text);
     }
 
     public static Quantity of(long amount) {

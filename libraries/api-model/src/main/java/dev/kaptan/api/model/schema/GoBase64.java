@@ -10,7 +10,7 @@ final class GoBase64 {
     private GoBase64() {}
 
     /**
-     * @throws TypeMismatch naming the first character that does not fit
+     * @throws TypeMismatchException naming the first character that does not fit
      */
     static void check(String text) {
         int inQuantum = 0;
@@ -72,8 +72,8 @@ final class GoBase64 {
                 || c == '/';
     }
 
-    private static TypeMismatch illegal(int at) {
-        return new TypeMismatch("illegal base64 data at input byte " + at);
+    private static TypeMismatchException illegal(int at) {
+        return new TypeMismatchException("illegal base64 data at input byte " + at);
     }
 
     /** What writing the same bytes makes: no line breaks, no stray bits in the last digit. */

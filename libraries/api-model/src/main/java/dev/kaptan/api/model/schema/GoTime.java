@@ -19,9 +19,9 @@ final class GoTime {
             }
             OffsetDateTime.parse(text);
         } catch (DateTimeParseException e) {
-            boolean micro = GoType.simple(definition).equals("MicroTime");
+            boolean micro = GoTypeNames.simple(definition).equals("MicroTime");
             int wrong = Math.min(e.getErrorIndex(), text.length());
-            throw new TypeMismatch(
+            throw new TypeMismatchException(
                     "parsing time \"%s\" as \"%s\": cannot parse \"%s\" as \"%s\""
                             .formatted(
                                     text,

@@ -16,7 +16,7 @@ import java.util.Set;
 public final class Schema {
 
     /** What kind of value a schema describes; {@code ANY} takes everything. */
-    public enum Type {
+    public enum ValueType {
         OBJECT,
         ARRAY,
         STRING,
@@ -36,10 +36,10 @@ public final class Schema {
     /** Lists {@link #omitsEmpty} in definitions of the index; no document shows it. */
     public static final String OMITTED_WHEN_EMPTY = "x-kaptan-omitempty";
 
-    private final SchemaFacts facts;
-    private final @Nullable Reference reference;
+    private final SchemaAttributes facts;
+    private final @Nullable LazySchemaReference reference;
 
-    Schema(SchemaFacts facts, @Nullable Reference reference) {
+    Schema(SchemaAttributes facts, @Nullable LazySchemaReference reference) {
         this.facts = facts;
         this.reference = reference;
     }
@@ -54,15 +54,15 @@ public final class Schema {
 
     /** A schema that takes every object as it is. */
     public static Schema anyObject() {
-        return new Schema(SchemaFacts.anyObject(), null);
+        return new Schema(SchemaAttributes.anyObject(), null);
     }
 
     /** The facts that hold where the schema is used: those beside a reference win. */
-    private SchemaFacts target() {
+    private SchemaAttributes target() {
         return reference == null ? facts : reference.schema().target();
     }
 
-    public Type type() {
+    public ValueType type() {
         return target().type();
     }
 

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.schema;
 
 import dev.kaptan.api.model.schema.Schema.ListType;
-import dev.kaptan.api.model.schema.Schema.Type;
+import dev.kaptan.api.model.schema.Schema.ValueType;
 
 import org.jspecify.annotations.Nullable;
 
@@ -64,21 +64,21 @@ public final class SchemaReader {
         return new Schema(facts(definition, json), reference(json));
     }
 
-    private @Nullable Reference reference(JsonNode json) {
+    private @Nullable LazySchemaReference reference(JsonNode json) {
         String ref = json.path("$ref").asString("");
         if (ref.isEmpty()) {
             return null;
         }
         String name = ref.substring(ref.lastIndexOf('/') + 1);
-        return new Reference(() -> definitions.apply(name));
+        return new LazySchemaReference(() -> definitions.apply(name));
     }
 
-    private SchemaFacts facts(String definition, JsonNode json) {
+    private SchemaAttributes facts(String definition, JsonNode json) {
         boolean intOrString =
                 json.path("x-kubernetes-int-or-string").asBoolean(false)
                         || json.path("format").asString("").equals("int-or-string");
-        return new SchemaFacts(
-                intOrString ? Type.ANY : type(json),
+        return new SchemaAttributes(
+                intOrString ? ValueType.ANY : type(json),
                 json.path("format").asString(""),
                 definition,
                 properties(json.path("properties")),
@@ -111,15 +111,15 @@ public final class SchemaReader {
         return json.asBoolean(false) ? read(JsonNodeFactory.instance.objectNode()) : null;
     }
 
-    private static Type type(JsonNode json) {
+    private static ValueType type(JsonNode json) {
         return switch (json.path("type").asString("")) {
-            case "object" -> Type.OBJECT;
-            case "array" -> Type.ARRAY;
-            case "string" -> Type.STRING;
-            case "integer" -> Type.INTEGER;
-            case "number" -> Type.NUMBER;
-            case "boolean" -> Type.BOOLEAN;
-            default -> json.has("properties") ? Type.OBJECT : Type.ANY;
+            case "object" -> ValueType.OBJECT;
+            case "array" -> ValueType.ARRAY;
+            case "string" -> ValueType.STRING;
+            case "integer" -> ValueType.INTEGER;
+            case "number" -> ValueType.NUMBER;
+            case "boolean" -> ValueType.BOOLEAN;
+            default -> json.has("properties") ? ValueType.OBJECT : ValueType.ANY;
         };
     }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.selector;
 
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.selector.LabelSelector.Operator;
 import dev.kaptan.api.model.selector.LabelSelector.Requirement;
 
@@ -108,7 +108,7 @@ final class LabelSelectorParser {
     private static Requirement requirement(String key, Operator operator, List<String> values) {
         for (int i = 0; i < values.size(); i++) {
             String value = values.get(i);
-            List<String> wrong = NameRules.labelValue(value);
+            List<String> wrong = NameValidation.labelValue(value);
             if (!wrong.isEmpty()) {
                 throw invalid("values[%d][%s]".formatted(i, key), value, wrong);
             }
@@ -117,7 +117,7 @@ final class LabelSelectorParser {
     }
 
     private static void checkKey(String key) {
-        List<String> wrong = NameRules.qualifiedName(key);
+        List<String> wrong = NameValidation.qualifiedName(key);
         if (!wrong.isEmpty()) {
             throw invalid("<nil>", key, wrong);
         }

@@ -174,20 +174,20 @@ public final class ApiException extends RuntimeException {
      *
      * @param explanation what the authorizers said, may be empty
      */
-    public static ApiException accessDenied(String user, Access access, String explanation) {
+    public static ApiException accessDenied(String user, DeniedAccess access, String explanation) {
         String reason = explanation.isEmpty() ? "" : ": " + explanation;
         return forbidden(
                 access.group(),
                 access.resource(),
                 access.name(),
-                Refusal.ofResource(user, access) + reason);
+                ForbiddenMessages.ofResource(user, access) + reason);
     }
 
     /** A user who may not use a path that names no resource. */
     public static ApiException pathDenied(String user, String verb, String path, String reason) {
         String message =
                 "forbidden: "
-                        + Refusal.ofPath(user, verb, path)
+                        + ForbiddenMessages.ofPath(user, verb, path)
                         + (reason.isEmpty() ? "" : ": " + reason);
         return failure(403, "Forbidden", message, Details.of("", "", "", List.of()));
     }
@@ -195,7 +195,7 @@ public final class ApiException extends RuntimeException {
     /**
      * What a user was denied; {@code subresource}, {@code namespace} and {@code name} may be empty.
      */
-    public record Access(
+    public record DeniedAccess(
             String verb,
             String group,
             String resource,

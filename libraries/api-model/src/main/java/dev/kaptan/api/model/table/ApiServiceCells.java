@@ -10,12 +10,12 @@ import java.util.Map;
 /** Cells of APIServices. */
 final class ApiServiceCells {
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.of(
                     "apiServiceReference",
-                    Cell.text(ApiServiceCells::reference),
+                    CellFunction.text(ApiServiceCells::reference),
                     "apiServiceAvailable",
-                    Cell.text(ApiServiceCells::available));
+                    CellFunction.text(ApiServiceCells::available));
 
     private ApiServiceCells() {}
 

@@ -3,7 +3,7 @@ package dev.kaptan.api.model.table;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
-import dev.kaptan.api.model.kind.StoredForm;
+import dev.kaptan.api.model.kind.StorageConversion;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,15 +17,15 @@ final class AutoscalerCells {
 
     private static final int SHOWN = 2;
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.of(
                     "autoscalerReference",
-                    Cell.text(autoscaler ->
+                    CellFunction.text(autoscaler ->
                             Json.text(autoscaler, "spec", "scaleTargetRef", "kind")
                                     + "/"
                                     + Json.text(autoscaler, "spec", "scaleTargetRef", "name")),
                     "autoscalerTargets",
-                    Cell.text(autoscaler -> targets(stored(autoscaler))));
+                    CellFunction.text(autoscaler -> targets(stored(autoscaler))));
 
     private AutoscalerCells() {}
 
@@ -36,7 +36,7 @@ final class AutoscalerCells {
                         .byApiVersion(
                                 autoscaler.path("apiVersion").asString(""),
                                 "HorizontalPodAutoscaler");
-        StoredForm form = kind == null ? null : kind.strategy().storedForm();
+        StorageConversion form = kind == null ? null : kind.strategy().storedForm();
         return form == null ? autoscaler : form.toStored(autoscaler);
     }
 
@@ -44,7 +44,7 @@ final class AutoscalerCells {
         List<ObjectNode> metrics = Json.objectsAt(autoscaler, "spec", "metrics");
         List<ObjectNode> measured = Json.objectsAt(autoscaler, "status", "currentMetrics");
         if (metrics.isEmpty()) {
-            return Cell.NONE;
+            return CellFunction.NONE;
         }
         var texts = new ArrayList<String>();
         for (int i = 0; i < metrics.size(); i++) {
@@ -75,7 +75,7 @@ final class AutoscalerCells {
         JsonNode wanted = metric.path("target").path("averageUtilization");
         JsonNode current = status.path("current").path("averageUtilization");
         return name
-                + (current.isNumber() ? current.asInt() + "%" : Ages.UNKNOWN)
+                + (current.isNumber() ? current.asInt() + "%" : HumanDuration.UNKNOWN)
                 + "/"
                 + (wanted.isNumber() ? wanted.asInt() + "%" : "<auto>");
     }
@@ -87,7 +87,7 @@ final class AutoscalerCells {
     }
 
     private static String values(JsonNode metric, JsonNode status, String field) {
-        return Cell.or(status.path("current").path(field).asString(""), Ages.UNKNOWN)
+        return CellFunction.or(status.path("current").path(field).asString(""), HumanDuration.UNKNOWN)
                 + "/"
                 + metric.path("target").path(field).asString("");
     }

@@ -13,22 +13,22 @@ import java.util.Map;
 /** Cells of events, of core's shape and of that of events.k8s.io. */
 final class EventCells {
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.of(
                     "eventLastSeen",
                     (event, now) -> text(lastSeen(event, now)),
                     "eventFirstSeen",
                     (event, now) -> text(firstSeen(event, now)),
                     "eventObject",
-                    Cell.text(EventCells::object),
+                    CellFunction.text(EventCells::object),
                     "eventSubobject",
-                    Cell.text(event -> about(event).path("fieldPath").asString("")),
+                    CellFunction.text(event -> about(event).path("fieldPath").asString("")),
                     "eventSource",
-                    Cell.text(EventCells::source),
+                    CellFunction.text(EventCells::source),
                     "eventMessage",
-                    Cell.text(event -> either(event, "message", "note").asString("").strip()),
+                    CellFunction.text(event -> either(event, "message", "note").asString("").strip()),
                     "eventCount",
-                    Cell.number(EventCells::count));
+                    CellFunction.number(EventCells::count));
 
     private EventCells() {}
 
@@ -46,16 +46,16 @@ final class EventCells {
 
     private static String firstSeen(ObjectNode event, Instant now) {
         String first = either(event, "firstTimestamp", "deprecatedFirstTimestamp").asString("");
-        return Ages.since(Cell.or(first, event.path("eventTime").asString("")), now);
+        return HumanDuration.since(CellFunction.or(first, event.path("eventTime").asString("")), now);
     }
 
     private static String lastSeen(ObjectNode event, Instant now) {
         JsonNode series = event.path("series");
         if (series.isObject()) {
-            return Ages.since(series.path("lastObservedTime").asString(""), now);
+            return HumanDuration.since(series.path("lastObservedTime").asString(""), now);
         }
         String last = either(event, "lastTimestamp", "deprecatedLastTimestamp").asString("");
-        return last.isEmpty() ? firstSeen(event, now) : Ages.since(last, now);
+        return last.isEmpty() ? firstSeen(event, now) : HumanDuration.since(last, now);
     }
 
     private static String object(ObjectNode event) {
@@ -67,11 +67,11 @@ final class EventCells {
     private static String source(ObjectNode event) {
         JsonNode source = either(event, "source", "deprecatedSource");
         String component =
-                Cell.or(
+                CellFunction.or(
                         source.path("component").asString(""),
                         either(event, "reportingComponent", "reportingController").asString(""));
         String instance =
-                Cell.or(source.path("host").asString(""), Json.text(event, "reportingInstance"));
+                CellFunction.or(source.path("host").asString(""), Json.text(event, "reportingInstance"));
         return instance.isEmpty() ? component : component + ", " + instance;
     }
 

@@ -20,18 +20,18 @@ final class JobCells {
     private static final List<String> UNDER_WAY =
             List.of("Suspended", "FailureTarget", "SuccessCriteriaMet");
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.of(
                     "jobStatus",
-                    Cell.text(JobCells::status),
+                    CellFunction.text(JobCells::status),
                     "jobCompletions",
-                    Cell.text(JobCells::completions),
+                    CellFunction.text(JobCells::completions),
                     "jobDuration",
                     (job, now) -> JsonNodeFactory.instance.stringNode(duration(job, now)),
                     "cronJobSuspend",
-                    Cell.text(JobCells::suspend),
+                    CellFunction.text(JobCells::suspend),
                     "cronJobActive",
-                    Cell.number(cronJob -> Json.at(cronJob, "status", "active").size()),
+                    CellFunction.number(cronJob -> Json.at(cronJob, "status", "active").size()),
                     "cronJobLastSchedule",
                     (cronJob, now) ->
                             JsonNodeFactory.instance.stringNode(lastSchedule(cronJob, now)));
@@ -68,9 +68,9 @@ final class JobCells {
     }
 
     private static String duration(ObjectNode job, Instant now) {
-        Instant start = Ages.instant(Json.text(job, "status", "startTime"));
-        Instant end = Ages.instant(Json.text(job, "status", "completionTime"));
-        return start == null ? "" : Ages.human(Duration.between(start, end == null ? now : end));
+        Instant start = HumanDuration.instant(Json.text(job, "status", "startTime"));
+        Instant end = HumanDuration.instant(Json.text(job, "status", "completionTime"));
+        return start == null ? "" : HumanDuration.human(Duration.between(start, end == null ? now : end));
     }
 
     private static String suspend(ObjectNode cronJob) {
@@ -83,6 +83,6 @@ final class JobCells {
 
     private static String lastSchedule(ObjectNode cronJob, Instant now) {
         String last = Json.text(cronJob, "status", "lastScheduleTime");
-        return last.isEmpty() ? Cell.NONE : Ages.since(last, now);
+        return last.isEmpty() ? CellFunction.NONE : HumanDuration.since(last, now);
     }
 }

@@ -15,28 +15,28 @@ final class NetworkCells {
     private static final int HOSTS_SHOWN = 3;
     private static final int LONGEST_ADDRESS = 16;
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.of(
                     "ingressHosts",
-                    Cell.text(NetworkCells::hosts),
+                    CellFunction.text(NetworkCells::hosts),
                     "ingressAddress",
-                    Cell.text(NetworkCells::address),
+                    CellFunction.text(NetworkCells::address),
                     "ingressPorts",
-                    Cell.text(ingress ->
+                    CellFunction.text(ingress ->
                             Json.at(ingress, "spec", "tls").isEmpty() ? "80" : "80, 443"),
                     "ingressClassParameters",
-                    Cell.text(NetworkCells::parameters),
+                    CellFunction.text(NetworkCells::parameters),
                     "networkPolicyPods",
-                    Cell.text(policy ->
+                    CellFunction.text(policy ->
                             WorkloadCells.expressions(Json.at(policy, "spec", "podSelector"))),
                     "serviceCidrs",
-                    Cell.text(range ->
+                    CellFunction.text(range ->
                             Json.at(range, "spec", "cidrs")
                                     .valueStream()
                                     .map(cidr -> cidr.asString(""))
                                     .collect(Collectors.joining(","))),
                     "addressParent",
-                    Cell.text(NetworkCells::parent));
+                    CellFunction.text(NetworkCells::parent));
 
     private NetworkCells() {}
 
@@ -51,14 +51,14 @@ final class NetworkCells {
         boolean more = !hosts.isEmpty() && rules.size() > HOSTS_SHOWN;
         return more
                 ? hosts + " + " + (rules.size() - HOSTS_SHOWN) + " more..."
-                : Cell.or(hosts, "*");
+                : CellFunction.or(hosts, "*");
     }
 
     private static String address(ObjectNode ingress) {
         String address =
                 Json.objectsAt(ingress, "status", "loadBalancer", "ingress").stream()
                         .map(point ->
-                                Cell.or(
+                                CellFunction.or(
                                         point.path("ip").asString(""),
                                         point.path("hostname").asString("")))
                         .filter(point -> !point.isEmpty())
@@ -73,7 +73,7 @@ final class NetworkCells {
     private static String parameters(ObjectNode ingressClass) {
         JsonNode parameters = Json.at(ingressClass, "spec", "parameters");
         if (parameters.isMissingNode()) {
-            return Cell.NONE;
+            return CellFunction.NONE;
         }
         String group = parameters.path("apiGroup").asString("");
         return parameters.path("kind").asString("")

@@ -13,22 +13,22 @@ final class NodeCells {
 
     private static final String ROLE_PREFIX = "node-role.kubernetes.io/";
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.of(
                     "nodeStatus",
-                    Cell.text(NodeCells::status),
+                    CellFunction.text(NodeCells::status),
                     "nodeRoles",
-                    Cell.text(NodeCells::roles),
+                    CellFunction.text(NodeCells::roles),
                     "nodeInternalIp",
-                    Cell.text(node -> address(node, "InternalIP")),
+                    CellFunction.text(node -> address(node, "InternalIP")),
                     "nodeExternalIp",
-                    Cell.text(node -> address(node, "ExternalIP")),
+                    CellFunction.text(node -> address(node, "ExternalIP")),
                     "nodeOsImage",
-                    Cell.text(node -> info(node, "osImage")),
+                    CellFunction.text(node -> info(node, "osImage")),
                     "nodeKernel",
-                    Cell.text(node -> info(node, "kernelVersion")),
+                    CellFunction.text(node -> info(node, "kernelVersion")),
                     "nodeRuntime",
-                    Cell.text(node -> info(node, "containerRuntimeVersion")));
+                    CellFunction.text(node -> info(node, "containerRuntimeVersion")));
 
     private NodeCells() {}
 
@@ -55,7 +55,7 @@ final class NodeCells {
                 roles.add(label.getValue().asString(""));
             }
         }
-        return Cell.or(String.join(",", roles), Cell.NONE);
+        return CellFunction.or(String.join(",", roles), CellFunction.NONE);
     }
 
     private static String address(ObjectNode node, String type) {
@@ -63,10 +63,10 @@ final class NodeCells {
                 .filter(each -> each.path("type").asString("").equals(type))
                 .map(each -> each.path("address").asString(""))
                 .findFirst()
-                .orElse(Cell.NONE);
+                .orElse(CellFunction.NONE);
     }
 
     private static String info(ObjectNode node, String field) {
-        return Cell.or(Json.text(node, "status", "nodeInfo", field), Ages.UNKNOWN);
+        return CellFunction.or(Json.text(node, "status", "nodeInfo", field), HumanDuration.UNKNOWN);
     }
 }

@@ -12,39 +12,39 @@ import java.util.Map;
 /** Cells of pods. */
 final class PodCells {
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.of(
                     "podReady",
-                    Cell.text(pod -> PodSummary.of(pod).readiness()),
+                    CellFunction.text(pod -> PodStatusSummary.of(pod).readiness()),
                     "podStatus",
-                    Cell.text(pod -> PodSummary.of(pod).reason()),
+                    CellFunction.text(pod -> PodStatusSummary.of(pod).reason()),
                     "podRestarts",
                     PodCells::restarts,
                     "podIp",
-                    Cell.text(PodCells::address),
+                    CellFunction.text(PodCells::address),
                     "podNode",
-                    Cell.text(pod -> Cell.or(Json.text(pod, "spec", "nodeName"), Cell.NONE)),
+                    CellFunction.text(pod -> CellFunction.or(Json.text(pod, "spec", "nodeName"), CellFunction.NONE)),
                     "podNominatedNode",
-                    Cell.text(pod ->
-                            Cell.or(Json.text(pod, "status", "nominatedNodeName"), Cell.NONE)),
+                    CellFunction.text(pod ->
+                            CellFunction.or(Json.text(pod, "status", "nominatedNodeName"), CellFunction.NONE)),
                     "podReadinessGates",
-                    Cell.text(PodCells::readinessGates));
+                    CellFunction.text(PodCells::readinessGates));
 
     private PodCells() {}
 
     private static JsonNode restarts(ObjectNode pod, Instant now) {
-        return JsonNodeFactory.instance.stringNode(PodSummary.of(pod).restarts(now));
+        return JsonNodeFactory.instance.stringNode(PodStatusSummary.of(pod).restarts(now));
     }
 
     private static String address(ObjectNode pod) {
         String first = Json.at(pod, "status", "podIPs").path(0).path("ip").asString("");
-        return Cell.or(Cell.or(first, Json.text(pod, "status", "podIP")), Cell.NONE);
+        return CellFunction.or(CellFunction.or(first, Json.text(pod, "status", "podIP")), CellFunction.NONE);
     }
 
     private static String readinessGates(ObjectNode pod) {
         JsonNode gates = Json.at(pod, "spec", "readinessGates");
         if (gates.isEmpty()) {
-            return Cell.NONE;
+            return CellFunction.NONE;
         }
         long open =
                 gates.valueStream()

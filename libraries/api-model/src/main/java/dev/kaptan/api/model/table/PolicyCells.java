@@ -14,36 +14,36 @@ import java.util.stream.Collectors;
 /** Cells of what bounds or decides: budgets, quotas, admission, certificates, claims. */
 final class PolicyCells {
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.ofEntries(
                     Map.entry(
-                            "budgetMinAvailable", Cell.text(each -> amount(each, "minAvailable"))),
+                            "budgetMinAvailable", CellFunction.text(each -> amount(each, "minAvailable"))),
                     Map.entry(
                             "budgetMaxUnavailable",
-                            Cell.text(each -> amount(each, "maxUnavailable"))),
-                    Map.entry("quotaRequests", Cell.text(quota -> usage(quota, false))),
-                    Map.entry("quotaLimits", Cell.text(quota -> usage(quota, true))),
+                            CellFunction.text(each -> amount(each, "maxUnavailable"))),
+                    Map.entry("quotaRequests", CellFunction.text(quota -> usage(quota, false))),
+                    Map.entry("quotaLimits", CellFunction.text(quota -> usage(quota, true))),
                     Map.entry(
                             "creationTime",
-                            Cell.text(each -> Json.text(each, "metadata", "creationTimestamp"))),
-                    Map.entry("webhooks", Cell.number(each -> each.path("webhooks").size())),
+                            CellFunction.text(each -> Json.text(each, "metadata", "creationTimestamp"))),
+                    Map.entry("webhooks", CellFunction.number(each -> each.path("webhooks").size())),
                     Map.entry("policyValidations", size("validations")),
                     Map.entry("policyMutations", size("mutations")),
-                    Map.entry("policyParameters", Cell.text(PolicyCells::parameterKind)),
-                    Map.entry("bindingParameters", Cell.text(PolicyCells::parameters)),
-                    Map.entry("requestDuration", Cell.text(PolicyCells::duration)),
-                    Map.entry("requestCondition", Cell.text(PolicyCells::condition)),
-                    Map.entry("flowLacksLevel", Cell.text(PolicyCells::dangling)),
-                    Map.entry("resourceClaimState", Cell.text(PolicyCells::claimState)));
+                    Map.entry("policyParameters", CellFunction.text(PolicyCells::parameterKind)),
+                    Map.entry("bindingParameters", CellFunction.text(PolicyCells::parameters)),
+                    Map.entry("requestDuration", CellFunction.text(PolicyCells::duration)),
+                    Map.entry("requestCondition", CellFunction.text(PolicyCells::condition)),
+                    Map.entry("flowLacksLevel", CellFunction.text(PolicyCells::dangling)),
+                    Map.entry("resourceClaimState", CellFunction.text(PolicyCells::claimState)));
 
     private PolicyCells() {}
 
-    private static Cell size(String field) {
-        return Cell.number(each -> Json.at(each, "spec", field).size());
+    private static CellFunction size(String field) {
+        return CellFunction.number(each -> Json.at(each, "spec", field).size());
     }
 
     private static String amount(ObjectNode budget, String field) {
-        return Cell.or(Json.at(budget, "spec", field).asString(""), "N/A");
+        return CellFunction.or(Json.at(budget, "spec", field).asString(""), "N/A");
     }
 
     /** {@code cpu: 1/2, pods: 3/10}; what begins with {@code limits.} has a column of its own. */
@@ -82,7 +82,7 @@ final class PolicyCells {
 
     private static String duration(ObjectNode request) {
         JsonNode seconds = Json.at(request, "spec", "expirationSeconds");
-        return seconds.isNumber() ? Ages.human(Duration.ofSeconds(seconds.asLong())) : Cell.NONE;
+        return seconds.isNumber() ? HumanDuration.human(Duration.ofSeconds(seconds.asLong())) : CellFunction.NONE;
     }
 
     private static String condition(ObjectNode request) {

@@ -16,29 +16,29 @@ final class ServiceCells {
     private static final int SHOWN = 3;
     private static final String UNSET = "<unset>";
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.of(
                     "serviceClusterIp",
-                    Cell.text(ServiceCells::clusterIp),
+                    CellFunction.text(ServiceCells::clusterIp),
                     "serviceExternalIp",
-                    Cell.text(ServiceCells::externalIp),
+                    CellFunction.text(ServiceCells::externalIp),
                     "servicePorts",
-                    Cell.text(ServiceCells::ports),
+                    CellFunction.text(ServiceCells::ports),
                     "serviceSelector",
-                    Cell.text(
+                    CellFunction.text(
                             service -> WorkloadCells.labels(Json.at(service, "spec", "selector"))),
                     "endpoints",
-                    Cell.text(ServiceCells::endpoints),
+                    CellFunction.text(ServiceCells::endpoints),
                     "slicePorts",
-                    Cell.text(ServiceCells::slicePorts),
+                    CellFunction.text(ServiceCells::slicePorts),
                     "sliceEndpoints",
-                    Cell.text(ServiceCells::sliceEndpoints));
+                    CellFunction.text(ServiceCells::sliceEndpoints));
 
     private ServiceCells() {}
 
     private static String clusterIp(ObjectNode service) {
         String first = Json.at(service, "spec", "clusterIPs").path(0).asString("");
-        return Cell.or(Cell.or(first, Json.text(service, "spec", "clusterIP")), Cell.NONE);
+        return CellFunction.or(CellFunction.or(first, Json.text(service, "spec", "clusterIP")), CellFunction.NONE);
     }
 
     private static String externalIp(ObjectNode service) {
@@ -52,11 +52,11 @@ final class ServiceCells {
             for (ObjectNode ingress :
                     Json.objectsAt(service, "status", "loadBalancer", "ingress")) {
                 String address = ingress.path("ip").asString("");
-                addresses.add(Cell.or(address, ingress.path("hostname").asString("")));
+                addresses.add(CellFunction.or(address, ingress.path("hostname").asString("")));
             }
         }
         Json.at(service, "spec", "externalIPs").forEach(ip -> addresses.add(ip.asString("")));
-        return Cell.or(String.join(",", addresses), balanced ? "<pending>" : Cell.NONE);
+        return CellFunction.or(String.join(",", addresses), balanced ? "<pending>" : CellFunction.NONE);
     }
 
     private static String ports(ObjectNode service) {
@@ -64,7 +64,7 @@ final class ServiceCells {
                 Json.objectsAt(service, "spec", "ports").stream()
                         .map(ServiceCells::port)
                         .collect(Collectors.joining(","));
-        return Cell.or(ports, Cell.NONE);
+        return CellFunction.or(ports, CellFunction.NONE);
     }
 
     private static String port(ObjectNode port) {
@@ -83,7 +83,7 @@ final class ServiceCells {
             }
             ports.forEach(port -> addresses.forEach(ip -> all.add(hostPort(ip, port))));
         }
-        return shortened(all, Cell.NONE);
+        return shortened(all, CellFunction.NONE);
     }
 
     private static List<String> texts(ObjectNode object, String list, String field) {
@@ -101,7 +101,7 @@ final class ServiceCells {
 
     private static String slicePort(JsonNode port) {
         String name = port.path("name").asString("");
-        return port.path("port").asString(Cell.or(name, "*"));
+        return port.path("port").asString(CellFunction.or(name, "*"));
     }
 
     private static String sliceEndpoints(ObjectNode slice) {
@@ -117,7 +117,7 @@ final class ServiceCells {
     /** The first three, and how many more there are. */
     private static String shortened(List<String> all, String none) {
         if (all.size() <= SHOWN) {
-            return Cell.or(String.join(",", all), none);
+            return CellFunction.or(String.join(",", all), none);
         }
         return String.join(",", all.subList(0, SHOWN)) + " + " + (all.size() - SHOWN) + " more...";
     }

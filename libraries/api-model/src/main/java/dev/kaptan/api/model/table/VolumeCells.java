@@ -23,37 +23,37 @@ final class VolumeCells {
                     List.of("ReadWriteMany", "RWX"),
                     List.of("ReadWriteOncePod", "RWOP"));
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.ofEntries(
-                    Map.entry("volumePhase", Cell.text(VolumeCells::phase)),
+                    Map.entry("volumePhase", CellFunction.text(VolumeCells::phase)),
                     Map.entry(
                             "volumeAccessModes",
-                            Cell.text(volume -> modes(Json.at(volume, "spec", "accessModes")))),
-                    Map.entry("volumeClaim", Cell.text(VolumeCells::claim)),
-                    Map.entry("storageClassName", Cell.text(VolumeCells::storageClass)),
+                            CellFunction.text(volume -> modes(Json.at(volume, "spec", "accessModes")))),
+                    Map.entry("volumeClaim", CellFunction.text(VolumeCells::claim)),
+                    Map.entry("storageClassName", CellFunction.text(VolumeCells::storageClass)),
                     Map.entry(
                             "claimCapacity",
-                            Cell.text(claim ->
+                            CellFunction.text(claim ->
                                     bound(claim)
                                             ? Json.text(claim, "status", "capacity", "storage")
                                             : "")),
                     Map.entry(
                             "claimAccessModes",
-                            Cell.text(claim ->
+                            CellFunction.text(claim ->
                                     bound(claim)
                                             ? modes(Json.at(claim, "status", "accessModes"))
                                             : "")),
-                    Map.entry("storageClassTitle", Cell.text(VolumeCells::title)),
-                    Map.entry("driverTokens", Cell.text(VolumeCells::tokens)),
+                    Map.entry("storageClassTitle", CellFunction.text(VolumeCells::title)),
+                    Map.entry("driverTokens", CellFunction.text(VolumeCells::tokens)),
                     Map.entry(
                             "driverModes",
-                            Cell.text(driver ->
-                                    Cell.or(
+                            CellFunction.text(driver ->
+                                    CellFunction.or(
                                             texts(Json.at(driver, "spec", "volumeLifecycleModes")),
-                                            Cell.NONE))),
+                                            CellFunction.NONE))),
                     Map.entry(
                             "nodeDrivers",
-                            Cell.number(node -> Json.at(node, "spec", "drivers").size())));
+                            CellFunction.number(node -> Json.at(node, "spec", "drivers").size())));
 
     private VolumeCells() {}
 
@@ -78,7 +78,7 @@ final class VolumeCells {
     }
 
     private static String storageClass(ObjectNode object) {
-        return Cell.or(
+        return CellFunction.or(
                 Json.text(object, "metadata", "annotations", OLD_CLASS),
                 Json.text(object, "spec", "storageClassName"));
     }
@@ -98,7 +98,7 @@ final class VolumeCells {
                 Json.objectsAt(driver, "spec", "tokenRequests").stream()
                         .map(request -> request.path("audience").asString(""))
                         .collect(Collectors.joining(","));
-        return Cell.or(audiences, "<unset>");
+        return CellFunction.or(audiences, "<unset>");
     }
 
     private static String texts(JsonNode array) {

@@ -13,35 +13,35 @@ import java.util.stream.Collectors;
 /** Cells of what owns pods through a template. */
 final class WorkloadCells {
 
-    static final Map<String, Cell> ALL =
+    static final Map<String, CellFunction> ALL =
             Map.ofEntries(
                     Map.entry(
                             "deploymentReady",
-                            Cell.text(deployment ->
+                            CellFunction.text(deployment ->
                                     status(deployment, "readyReplicas")
                                             + "/"
                                             + desired(deployment))),
-                    Map.entry("desiredReplicas", Cell.number(WorkloadCells::desired)),
-                    Map.entry("currentReplicas", Cell.number(each -> status(each, "replicas"))),
-                    Map.entry("readyReplicas", Cell.number(each -> status(each, "readyReplicas"))),
+                    Map.entry("desiredReplicas", CellFunction.number(WorkloadCells::desired)),
+                    Map.entry("currentReplicas", CellFunction.number(each -> status(each, "replicas"))),
+                    Map.entry("readyReplicas", CellFunction.number(each -> status(each, "readyReplicas"))),
                     Map.entry(
                             "updatedReplicas",
-                            Cell.number(each -> status(each, "updatedReplicas"))),
+                            CellFunction.number(each -> status(each, "updatedReplicas"))),
                     Map.entry(
                             "availableReplicas",
-                            Cell.number(each -> status(each, "availableReplicas"))),
-                    Map.entry("containerNames", Cell.text(each -> containers(each, "name"))),
-                    Map.entry("containerImages", Cell.text(each -> containers(each, "image"))),
-                    Map.entry("labelSelector", Cell.text(WorkloadCells::selector)),
+                            CellFunction.number(each -> status(each, "availableReplicas"))),
+                    Map.entry("containerNames", CellFunction.text(each -> containers(each, "name"))),
+                    Map.entry("containerImages", CellFunction.text(each -> containers(each, "image"))),
+                    Map.entry("labelSelector", CellFunction.text(WorkloadCells::selector)),
                     Map.entry(
                             "templateLabels",
-                            Cell.text(each ->
+                            CellFunction.text(each ->
                                     labels(Json.at(each, "template", "metadata", "labels")))),
                     Map.entry(
                             "templateNodeSelector",
-                            Cell.text(each ->
+                            CellFunction.text(each ->
                                     labels(Json.at(template(each), "spec", "nodeSelector")))),
-                    Map.entry("controllerOwner", Cell.text(WorkloadCells::controller)));
+                    Map.entry("controllerOwner", CellFunction.text(WorkloadCells::controller)));
 
     private WorkloadCells() {}
 
@@ -80,7 +80,7 @@ final class WorkloadCells {
 
     static String expressions(JsonNode selector) {
         try {
-            return Cell.or(LabelSelector.of(selector).toString(), Cell.NONE);
+            return CellFunction.or(LabelSelector.of(selector).toString(), CellFunction.NONE);
         } catch (IllegalArgumentException e) {
             return "<error>";
         }
@@ -92,7 +92,7 @@ final class WorkloadCells {
                         .map(label -> label.getKey() + "=" + label.getValue().asString(""))
                         .sorted()
                         .collect(Collectors.joining(","));
-        return Cell.or(text, Cell.NONE);
+        return CellFunction.or(text, CellFunction.NONE);
     }
 
     /** {@code deployment.apps/web}. */
@@ -101,7 +101,7 @@ final class WorkloadCells {
                 .filter(owner -> owner.path("controller").asBoolean(false))
                 .map(WorkloadCells::qualified)
                 .findFirst()
-                .orElse(Cell.NONE);
+                .orElse(CellFunction.NONE);
     }
 
     private static String qualified(ObjectNode owner) {

@@ -1,12 +1,12 @@
 package dev.kaptan.api.model.apply;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.api.model.Samples;
-import dev.kaptan.api.model.apply.FieldManager.Writer;
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.apply.FieldManager.WriteInfo;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
@@ -43,7 +43,7 @@ class BuiltInApplyTest {
                 live = write(kind, live, step.path("request"));
                 assertThat(owners(live)).as(step.toString()).isEqualTo(expected(step));
                 assertThat(withoutOwners(live)).isEqualTo(step.path("object"));
-            } catch (ApplyConflict | IllegalArgumentException e) {
+            } catch (ApplyConflictException | IllegalArgumentException e) {
                 assertThat(step.path("error").asString("")).endsWith(e.getMessage());
             }
         }
@@ -59,8 +59,8 @@ class BuiltInApplyTest {
     private static ObjectNode write(Kind kind, @Nullable ObjectNode live, JsonNode request) {
         var manager =
                 new FieldManager(
-                        Versions.only(kind.apiVersion(), kind.schema()),
-                        new Writer(
+                        ApplyVersionConverter.only(kind.apiVersion(), kind.schema()),
+                        new WriteInfo(
                                 request.path("manager").asString(),
                                 "",
                                 kind.apiVersion(),
@@ -70,7 +70,7 @@ class BuiltInApplyTest {
         object.putObject("metadata");
         object.setAll((ObjectNode) request.path("obj").deepCopy());
         if (request.path("op").asString().equals("apply")) {
-            ObjectNode before = live == null ? Samples.tree("{metadata: {}}") : live;
+            ObjectNode before = live == null ? SampleObjects.tree("{metadata: {}}") : live;
             before.put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
             return manager.apply(before, object, request.path("force").asBoolean(false));
         }

@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.builtin;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.api.model.Samples;
+import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.schema.Schema;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.Test;
 
@@ -57,13 +57,13 @@ class BuiltInKindsTest {
     @Test
     void aKindIsOnlyADeclaration() {
         ObjectNode old =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name:"
                                 + " high}, value: 1000}");
         assertThat(old.path("preemptionPolicy").asString()).isEqualTo("PreemptLowerPriority");
-        assertThat(Samples.objections(old)).isEmpty();
+        assertThat(SampleObjects.objections(old)).isEmpty();
         ObjectNode changed = old.deepCopy().put("value", 5);
-        assertThat(Samples.objections(changed, old))
+        assertThat(SampleObjects.objections(changed, old))
                 .isEqualTo("value: Invalid value: 5: field is immutable");
     }
 }

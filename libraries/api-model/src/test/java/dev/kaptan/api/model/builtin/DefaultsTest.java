@@ -1,12 +1,12 @@
 package dev.kaptan.api.model.builtin;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.api.model.Golden;
-import dev.kaptan.api.model.Samples;
+import dev.kaptan.api.model.GoldenFiles;
+import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
-import dev.kaptan.api.model.kind.ObjectRules;
+import dev.kaptan.api.model.kind.ObjectValidation;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +47,7 @@ class DefaultsTest {
     @Test
     void aNetworkPolicyWithoutASpecIsAboutTrafficIn() {
         var policy =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name:"
                                 + " shut, namespace: default}}");
         assertThat(policy.at("/spec/policyTypes").toString()).isEqualTo("[\"Ingress\"]");
@@ -56,7 +56,7 @@ class DefaultsTest {
     @Test
     void aDisruptionBudgetHasASpec() {
         var budget =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: all,"
                                 + " namespace: default}}");
         assertThat(budget.path("spec").isObject()).isTrue();
@@ -91,12 +91,12 @@ class DefaultsTest {
     }
 
     private static void check(String name, String yaml) throws IOException {
-        ObjectNode object = Samples.defaulted(yaml);
-        Golden.check(
+        ObjectNode object = SampleObjects.defaulted(yaml);
+        GoldenFiles.check(
                 "defaults/" + name + ".yaml",
                 new String(Yaml.bytes(object), StandardCharsets.UTF_8));
         ObjectNode again = object.deepCopy();
-        ObjectRules.applyDefaults(Samples.kindOf(object), again);
+        ObjectValidation.applyDefaults(SampleObjects.kindOf(object), again);
         assertThat(again).as("defaults are set once").isEqualTo(object);
     }
 
@@ -111,7 +111,7 @@ class DefaultsTest {
     })
     void imagesWithoutATagAreAlwaysPulled(String image, String policy) {
         ObjectNode pod =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: v1, kind: Pod, spec: {containers: [{name: c, image: '%s'}]}}"
                                 .formatted(image));
         assertThat(pod.at("/spec/containers/0/imagePullPolicy").asString()).isEqualTo(policy);
@@ -120,7 +120,7 @@ class DefaultsTest {
     @Test
     void aTemplateDoesNotGetWhatOnlyPodsGet() {
         ObjectNode deployment =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: apps/v1, kind: Deployment, spec: {template: {spec:"
                                 + " {containers: [{name: c, image: x, resources: {limits: {cpu:"
                                 + " 1}}}]}}}}");
@@ -136,17 +136,17 @@ class DefaultsTest {
     @Test
     void aControllerSelectsItsTemplatesLabels() {
         ObjectNode controller =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: v1, kind: ReplicationController, spec: {template: {metadata:"
                                 + " {labels: {a: b}}, spec: {containers: []}}}}");
-        assertThat(controller.at("/spec/selector")).isEqualTo(Samples.tree("a: b"));
+        assertThat(controller.at("/spec/selector")).isEqualTo(SampleObjects.tree("a: b"));
         assertThat(controller.at("/spec/replicas").asInt()).isOne();
     }
 
     @Test
     void aReplicationControllerTakesTheLabelsOfItsTemplate() {
         ObjectNode controller =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: v1, kind: ReplicationController, spec: {template: {metadata:"
                                 + " {labels: {a: b}}}}}");
         assertThat(controller.path("metadata").path("labels")).hasToString("{\"a\":\"b\"}");
@@ -155,7 +155,7 @@ class DefaultsTest {
     @Test
     void whatIsEmptyCountsAsMissing() {
         ObjectNode pod =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         """
                         apiVersion: v1
                         kind: Pod
@@ -183,10 +183,10 @@ class DefaultsTest {
     @Test
     void secretsTakeTextsAndForgetThem() {
         ObjectNode secret =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: v1, kind: Secret, data: {a: b2xk}, stringData: {a: new, b:"
                                 + " x}}");
-        assertThat(secret.path("data")).isEqualTo(Samples.tree("{a: bmV3, b: eA==}"));
+        assertThat(secret.path("data")).isEqualTo(SampleObjects.tree("{a: bmV3, b: eA==}"));
         assertThat(secret.has("stringData")).isFalse();
         assertThat(secret.path("type").asString()).isEqualTo("Opaque");
     }
@@ -194,8 +194,8 @@ class DefaultsTest {
     @Test
     void namespacesCarryTheirNameAsALabelAndAFinalizer() {
         ObjectNode namespace =
-                Samples.defaulted("{apiVersion: v1, kind: Namespace, metadata: {name: prod}}");
-        Samples.kindOf(namespace).strategy().prepareForCreate(namespace);
+                SampleObjects.defaulted("{apiVersion: v1, kind: Namespace, metadata: {name: prod}}");
+        SampleObjects.kindOf(namespace).strategy().prepareForCreate(namespace);
         assertThat(Json.text(namespace, "metadata", "labels", "kubernetes.io/metadata.name"))
                 .isEqualTo("prod");
         assertThat(namespace.at("/spec/finalizers/0").asString()).isEqualTo("kubernetes");

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.builtin;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.api.model.Samples;
+import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.patch.MergePatch;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,10 +23,10 @@ class JobTest {
 
     private static ObjectNode job(String spec) {
         ObjectNode job =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: batch/v1, kind: Job, metadata: {name: j, namespace: d, uid: u-1}, spec: {%s}}"
                                 .formatted(spec));
-        Samples.kindOf(job).strategy().prepareForCreate(job);
+        SampleObjects.kindOf(job).strategy().prepareForCreate(job);
         return job;
     }
 
@@ -43,7 +43,7 @@ class JobTest {
     @Test
     void selectsItsPodsByItsUid() {
         ObjectNode job = job(TEMPLATE);
-        assertThat(Samples.objections(job)).isEmpty();
+        assertThat(SampleObjects.objections(job)).isEmpty();
         String label = "batch.kubernetes.io/controller-uid";
         assertThat(Json.text(job, "spec", "selector", "matchLabels", label)).isEqualTo("u-1");
         var labels = Json.at(job, "spec", "template", "metadata", "labels");
@@ -54,15 +54,15 @@ class JobTest {
     @Test
     void refusesASelectorOfTheClientsOwnUnlessItIsManual() {
         String own = "selector: {matchLabels: {a: b}}, ";
-        assertThat(Samples.objections(job(own + LABELLED)))
+        assertThat(SampleObjects.objections(job(own + LABELLED)))
                 .contains("`selector` not auto-generated");
-        assertThat(Samples.objections(job("manualSelector: true, " + own + LABELLED))).isEmpty();
+        assertThat(SampleObjects.objections(job("manualSelector: true, " + own + LABELLED))).isEmpty();
     }
 
     @Test
     void refusesPodsThatAreStartedForEver() {
         String always = TEMPLATE.replace("Never", "Always");
-        assertThat(Samples.objections(job(always)))
+        assertThat(SampleObjects.objections(job(always)))
                 .isEqualTo(
                         "spec.template.spec.restartPolicy: Required value: valid values:"
                                 + " \"OnFailure\", \"Never\"");
@@ -86,7 +86,7 @@ class JobTest {
     void selectsThePodsThatItMakes(boolean manual, String selector, String refused) {
         String own = selector == null ? "" : "selector: %s, ".formatted(selector);
         ObjectNode job = job("manualSelector: %s, %s%s".formatted(manual, own, LABELLED));
-        assertThat(fields(Samples.objections(job))).isEqualTo(refused);
+        assertThat(fields(SampleObjects.objections(job))).isEqualTo(refused);
     }
 
     /** As kube-apiserver 1.34, but for resources, which may change since 1.36. */
@@ -110,9 +110,9 @@ class JobTest {
     void takesOtherPlacesAndResourcesWhileItIsSuspended(String change, String refused) {
         ObjectNode old = job("suspend: true, " + LABELLED);
         ObjectNode job = patched(old, "{\"template\":%s}".formatted(change));
-        assertThat(fields(Samples.objections(job, old))).isEqualTo(refused);
+        assertThat(fields(SampleObjects.objections(job, old))).isEqualTo(refused);
         if (refused == null) {
-            assertThat(Samples.objections(old, job)).as("and back").isEmpty();
+            assertThat(SampleObjects.objections(old, job)).as("and back").isEmpty();
         }
     }
 
@@ -132,13 +132,13 @@ class JobTest {
         ObjectNode old = job("suspend: %s, %s".formatted(suspend, TEMPLATE));
         old.set("status", Json.parse(status));
         ObjectNode job = patched(old, "{\"template\":{\"spec\":{\"nodeSelector\":{\"a\":\"b\"}}}}");
-        assertThat(fields(Samples.objections(job, old))).isEqualTo(refused);
+        assertThat(fields(SampleObjects.objections(job, old))).isEqualTo(refused);
     }
 
     @Test
     void callsTheTemplateOfARunningJobImmutable() {
         ObjectNode changed = job(TEMPLATE.replace("busybox", "nginx"));
-        assertThat(Samples.objections(changed, job(TEMPLATE)))
+        assertThat(SampleObjects.objections(changed, job(TEMPLATE)))
                 .startsWith("spec.template: Invalid value")
                 .endsWith("field is immutable");
     }
@@ -150,11 +150,11 @@ class JobTest {
                         "suspend: true, manualSelector: true, selector: {matchLabels: {a: b}}, "
                                 + LABELLED);
         var relabelled = patched(old, "{\"template\":{\"metadata\":{\"labels\":{\"a\":\"c\"}}}}");
-        assertThat(Samples.objections(relabelled, old))
+        assertThat(SampleObjects.objections(relabelled, old))
                 .isEqualTo(
                         "spec.template.metadata.labels: Invalid value: {\"a\":\"c\"}: `selector`"
                                 + " does not match template `labels`");
-        assertThat(Samples.objections(patched(old, "{\"manualSelector\":false}"), old).lines())
+        assertThat(SampleObjects.objections(patched(old, "{\"manualSelector\":false}"), old).lines())
                 .containsExactly(
                         "spec.template.metadata.labels[controller-uid]: Required value: must be"
                                 + " 'u-1'",
@@ -168,11 +168,11 @@ class JobTest {
         ObjectNode old = job("manualSelector: true, selector: {matchLabels: {a: x}}, " + LABELLED);
         ObjectNode job = old.deepCopy();
         Json.ensureObject(old, "metadata").putArray("finalizers").add("foregroundDeletion");
-        assertThat(Samples.objections(job, old)).isEmpty();
+        assertThat(SampleObjects.objections(job, old)).isEmpty();
     }
 
     private static ObjectNode patched(ObjectNode job, String spec) {
-        return Samples.defaulted(
+        return SampleObjects.defaulted(
                 MergePatch.apply(job.deepCopy(), Json.parse("{\"spec\":%s}".formatted(spec)))
                         .toString());
     }
@@ -192,11 +192,11 @@ class JobTest {
         String cronJob =
                 "{apiVersion: batch/v1, kind: CronJob, metadata: {name: c, namespace: d}, spec:"
                         + " {schedule: '%s', timeZone: %s, jobTemplate: {spec: {%s}}}}";
-        var good = Samples.defaulted(cronJob.formatted("0 3 * * *", "Europe/Berlin", TEMPLATE));
-        assertThat(Samples.objections(good)).isEmpty();
+        var good = SampleObjects.defaulted(cronJob.formatted("0 3 * * *", "Europe/Berlin", TEMPLATE));
+        assertThat(SampleObjects.objections(good)).isEmpty();
         assertThat(Json.at(good, "spec", "jobTemplate", "spec").has("completions")).isFalse();
-        var wrong = Samples.defaulted(cronJob.formatted("61 * * * *", "Europe/Bonn", TEMPLATE));
-        assertThat(Samples.objections(wrong))
+        var wrong = SampleObjects.defaulted(cronJob.formatted("61 * * * *", "Europe/Bonn", TEMPLATE));
+        assertThat(SampleObjects.objections(wrong))
                 .contains("end of range (61) above maximum (59): 61")
                 .contains("unknown time zone Europe/Bonn");
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.builtin;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.KindStrategy.PropagationPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.Samples;
-import dev.kaptan.api.model.kind.Kind;
-import dev.kaptan.api.model.kind.KindStrategy.Propagation;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,39 +16,39 @@ import java.util.Objects;
 
 class LifecycleTest {
 
-    private final Kind deployments = Samples.kind("apps/v1", "Deployment");
-    private final Kind pods = Samples.kind("v1", "Pod");
+    private final Kind deployments = SampleObjects.kind("apps/v1", "Deployment");
+    private final Kind pods = SampleObjects.kind("v1", "Pod");
 
     @Test
     void creationDropsTheStatusAndStartsTheGeneration() {
-        ObjectNode object = Samples.tree("{spec: {replicas: 1}, status: {replicas: 7}}");
+        ObjectNode object = SampleObjects.tree("{spec: {replicas: 1}, status: {replicas: 7}}");
         deployments.strategy().prepareForCreate(object);
         assertThat(object)
                 .isEqualTo(
-                        Samples.tree(
+                        SampleObjects.tree(
                                 "{spec: {replicas: 1}, status: {}, metadata: {generation: 1}}"));
     }
 
     /** Clients look into it unseen, as upstream always writes it. */
     @Test
     void anEventAboutNothingSaysSo() {
-        ObjectNode event = Samples.tree("{metadata: {name: a, namespace: default}}");
-        Samples.kind("v1", "Event").strategy().applyDefaults(event);
+        ObjectNode event = SampleObjects.tree("{metadata: {name: a, namespace: default}}");
+        SampleObjects.kind("v1", "Event").strategy().applyDefaults(event);
         assertThat(event.path("involvedObject").isObject()).isTrue();
     }
 
     @Test
     void aChangedSpecCountsTheGenerationUp() {
         ObjectNode old =
-                Samples.tree(
+                SampleObjects.tree(
                         "{metadata: {generation: 4}, spec: {replicas: 1}, status: {replicas: 1}}");
         ObjectNode changed =
-                Samples.tree(
+                SampleObjects.tree(
                         "{metadata: {generation: 99}, spec: {replicas: 2}, status: {replicas: 9}}");
         deployments.strategy().prepareForUpdate(changed, old);
         assertThat(changed)
                 .isEqualTo(
-                        Samples.tree(
+                        SampleObjects.tree(
                                 "{metadata: {generation: 5}, spec: {replicas: 2}, status:"
                                         + " {replicas: 1}}"));
     }
@@ -56,16 +56,16 @@ class LifecycleTest {
     /** Who deletes its content looks into the status. */
     @Test
     void aNamespaceAlwaysHasAStatus() {
-        ObjectNode old = Samples.tree("{spec: {}, status: {phase: Terminating}}");
-        ObjectNode changed = Samples.tree("{spec: {}}");
-        Samples.kind("v1", "Namespace").strategy().prepareForStatusUpdate(changed, old);
+        ObjectNode old = SampleObjects.tree("{spec: {}, status: {phase: Terminating}}");
+        ObjectNode changed = SampleObjects.tree("{spec: {}}");
+        SampleObjects.kind("v1", "Namespace").strategy().prepareForStatusUpdate(changed, old);
         assertThat(changed.path("status").isObject()).isTrue();
     }
 
     @Test
     void changedLabelsDoNot() {
-        ObjectNode old = Samples.tree("{metadata: {generation: 4}, spec: {replicas: 1}}");
-        ObjectNode changed = Samples.tree("{metadata: {labels: {a: b}}, spec: {replicas: 1}}");
+        ObjectNode old = SampleObjects.tree("{metadata: {generation: 4}, spec: {replicas: 1}}");
+        ObjectNode changed = SampleObjects.tree("{metadata: {labels: {a: b}}, spec: {replicas: 1}}");
         deployments.strategy().prepareForUpdate(changed, old);
         assertThat(changed.at("/metadata/generation").asInt()).isEqualTo(4);
     }
@@ -73,15 +73,15 @@ class LifecycleTest {
     @Test
     void aStatusUpdateChangesNothingElse() {
         ObjectNode old =
-                Samples.tree("{metadata: {generation: 4, labels: {a: b}}, spec: {replicas: 1}}");
+                SampleObjects.tree("{metadata: {generation: 4, labels: {a: b}}, spec: {replicas: 1}}");
         ObjectNode changed =
-                Samples.tree(
+                SampleObjects.tree(
                         "{metadata: {generation: 9, labels: {c: d}}, spec: {replicas: 5}, status:"
                                 + " {replicas: 1}}");
         deployments.strategy().prepareForStatusUpdate(changed, old);
         assertThat(changed)
                 .isEqualTo(
-                        Samples.tree(
+                        SampleObjects.tree(
                                 "{metadata: {generation: 4, labels: {a: b}}, spec: {replicas: 1},"
                                         + " status: {replicas: 1}}"));
     }
@@ -96,7 +96,7 @@ class LifecycleTest {
     })
     void newPodsAreRankedByTheirResources(String resources, String expected) {
         ObjectNode pod =
-                Samples.tree(
+                SampleObjects.tree(
                         "spec: {containers: [{name: c, resources: {%s}}]}".formatted(resources));
         pods.strategy().prepareForCreate(pod);
         assertThat(pod.at("/status/qosClass").asString()).isEqualTo(expected);
@@ -106,12 +106,12 @@ class LifecycleTest {
     @Test
     void onlyPodsOnANodeAreDeletedGracefully() {
         ObjectNode bound =
-                Samples.tree(
+                SampleObjects.tree(
                         "{spec: {nodeName: n, terminationGracePeriodSeconds: 30}, status: {phase:"
                                 + " Running}}");
-        ObjectNode pending = Samples.tree("spec: {terminationGracePeriodSeconds: 30}");
+        ObjectNode pending = SampleObjects.tree("spec: {terminationGracePeriodSeconds: 30}");
         ObjectNode ended =
-                Samples.tree(
+                SampleObjects.tree(
                         "{spec: {nodeName: n, terminationGracePeriodSeconds: 30}, status: {phase:"
                                 + " Failed}}");
         assertThat(pods.strategy().gracePeriodSeconds(bound, null)).isEqualTo(30);
@@ -124,22 +124,22 @@ class LifecycleTest {
 
     @Test
     void controllersLeaveTheirPodsBehindByDefault() {
-        assertThat(Samples.kind("v1", "ReplicationController").strategy().defaultPropagation())
-                .isEqualTo(Propagation.ORPHAN);
-        assertThat(deployments.strategy().defaultPropagation()).isEqualTo(Propagation.BACKGROUND);
+        assertThat(SampleObjects.kind("v1", "ReplicationController").strategy().defaultPropagation())
+                .isEqualTo(PropagationPolicy.ORPHAN);
+        assertThat(deployments.strategy().defaultPropagation()).isEqualTo(PropagationPolicy.BACKGROUND);
     }
 
     @Test
     void aServiceKeepsWhatWasAllocatedForIt() {
         ObjectNode old =
-                Samples.tree(
+                SampleObjects.tree(
                         "spec: {type: NodePort, clusterIP: 10.96.0.9, clusterIPs: [10.96.0.9],"
                                 + " ports: [{port: 80, protocol: TCP, nodePort: 30001}]}");
         ObjectNode changed =
-                Samples.tree(
+                SampleObjects.tree(
                         "spec: {type: NodePort, ports: [{port: 80, protocol: TCP}, {port: 81,"
                                 + " protocol: TCP}]}");
-        Samples.kind("v1", "Service").strategy().prepareForUpdate(changed, old);
+        SampleObjects.kind("v1", "Service").strategy().prepareForUpdate(changed, old);
         assertThat(changed.at("/spec/clusterIP").asString()).isEqualTo("10.96.0.9");
         assertThat(changed.at("/spec/ports/0/nodePort").asInt()).isEqualTo(30001);
         assertThat(changed.at("/spec/ports/1/nodePort").isMissingNode()).isTrue();
@@ -150,9 +150,9 @@ class LifecycleTest {
     void eventsOfBothGroupsAreOneObject() {
         var form =
                 Objects.requireNonNull(
-                        Samples.kind("events.k8s.io/v1", "Event").strategy().storedForm());
+                        SampleObjects.kind("events.k8s.io/v1", "Event").strategy().storedForm());
         ObjectNode served =
-                Samples.tree(
+                SampleObjects.tree(
                         "{apiVersion: events.k8s.io/v1, kind: Event, regarding: {kind: Pod, name:"
                                 + " x}, note: hi, reportingController: c, reportingInstance: i,"
                                 + " deprecatedCount: 2, eventTime: '2026-01-01T00:00:00.000000Z'}");

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.builtin;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.Samples;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,14 +17,14 @@ import java.util.concurrent.TimeUnit;
 class PodValidationTest {
 
     private static ObjectNode pod(String spec) {
-        return Samples.defaulted(
+        return SampleObjects.defaulted(
                 "{apiVersion: v1, kind: Pod, metadata: {name: x, namespace: default}, spec: {%s}}"
                         .formatted(spec));
     }
 
     @Test
     void takesAnOrdinaryPod() {
-        assertThat(Samples.objections(pod("containers: [{name: c, image: nginx}]"))).isEmpty();
+        assertThat(SampleObjects.objections(pod("containers: [{name: c, image: nginx}]"))).isEmpty();
     }
 
     @ParameterizedTest
@@ -125,7 +125,7 @@ class PodValidationTest {
                         + " Invalid value: \"b c\": a valid label must be an empty string",
             })
     void refusesWhatUpstreamRefuses(String spec, String objection) {
-        assertThat(Samples.objections(pod(spec))).contains(objection);
+        assertThat(SampleObjects.objections(pod(spec))).contains(objection);
     }
 
     @ParameterizedTest
@@ -153,7 +153,7 @@ class PodValidationTest {
                 affinity.replace("R:", "requiredDuringSchedulingIgnoredDuringExecution:")
                         .replace("P:", "preferredDuringSchedulingIgnoredDuringExecution:");
         ObjectNode pod = pod("containers: [{name: c, image: x}], affinity: {" + written + "}");
-        assertThat(Samples.objections(pod)).contains(objection);
+        assertThat(SampleObjects.objections(pod)).contains(objection);
     }
 
     @ParameterizedTest
@@ -169,18 +169,18 @@ class PodValidationTest {
         String nulls = list.equals("containers") ? "" : ", " + list + ": [null]";
         String more = list.equals("containers") ? ", null" : "";
         ObjectNode pod = pod("containers: [{name: c, image: x}" + more + "]" + nulls);
-        assertThat(Samples.objections(pod)).contains(objection);
+        assertThat(SampleObjects.objections(pod)).contains(objection);
     }
 
     @Test
     void namesAndLabelsFollowTheRules() {
         ObjectNode pod =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: v1, kind: Pod, metadata: {name: Web, namespace: default,"
                             + " labels: {a b: c}, annotations: {'/x': z}, finalizers: [mine],"
                             + " ownerReferences: [{kind: A}]}, spec: {containers: [{name: c, image:"
                             + " x}]}}");
-        assertThat(Samples.objections(pod))
+        assertThat(SampleObjects.objections(pod))
                 .contains("metadata.name: Invalid value: \"Web\"")
                 .contains("metadata.labels: Invalid value: \"a b\"")
                 .contains(
@@ -200,11 +200,11 @@ class PodValidationTest {
                                 + " operator: Exists}]");
         ObjectNode image = old.deepCopy();
         Json.objectsAt(image, "spec", "containers").getFirst().put("image", "y");
-        assertThat(Samples.objections(image, old)).isEmpty();
+        assertThat(SampleObjects.objections(image, old)).isEmpty();
 
         ObjectNode moved = old.deepCopy();
         Json.ensureObject(moved, "spec").put("nodeName", "m");
-        assertThat(Samples.objections(moved, old))
+        assertThat(SampleObjects.objections(moved, old))
                 .startsWith(
                         "spec: Forbidden: pod updates may not change fields other than"
                                 + " `spec.containers[*].image`,")
@@ -212,21 +212,21 @@ class PodValidationTest {
 
         ObjectNode more = old.deepCopy();
         more.withArray("/spec/containers").addObject().put("name", "d").put("image", "z");
-        assertThat(Samples.objections(more, old))
+        assertThat(SampleObjects.objections(more, old))
                 .contains(
                         "spec.containers: Forbidden: pod updates may not add or remove containers");
 
         ObjectNode mirror = old.deepCopy();
         mirror.withObject("/metadata/annotations").put("kubernetes.io/config.mirror", "uid");
         var annotation = "metadata.annotations[kubernetes.io/config.mirror]: Forbidden: may not ";
-        assertThat(Samples.objections(mirror, old))
+        assertThat(SampleObjects.objections(mirror, old))
                 .isEqualTo(annotation + "add mirror pod annotation");
-        assertThat(Samples.objections(old, mirror))
+        assertThat(SampleObjects.objections(old, mirror))
                 .isEqualTo(annotation + "remove or update mirror pod annotation");
 
         ObjectNode intolerant = old.deepCopy();
         Json.ensureObject(intolerant, "spec").remove("tolerations");
-        assertThat(Samples.objections(intolerant, old))
+        assertThat(SampleObjects.objections(intolerant, old))
                 .contains("existing toleration can not be modified except its tolerationSeconds");
     }
 
@@ -235,10 +235,10 @@ class PodValidationTest {
         ObjectNode old = pod("restartPolicy: Never, containers: [{name: c, image: x}]");
         old.set(
                 "status",
-                Samples.tree("containerStatuses: [{name: c, state: {terminated: {exitCode: 1}}}]"));
+                SampleObjects.tree("containerStatuses: [{name: c, state: {terminated: {exitCode: 1}}}]"));
         ObjectNode now = old.deepCopy();
-        now.set("status", Samples.tree("containerStatuses: [{name: c, state: {running: {}}}]"));
-        assertThat(Samples.kindOf(now).strategy().validateStatusUpdate(now, old).toString())
+        now.set("status", SampleObjects.tree("containerStatuses: [{name: c, state: {running: {}}}]"));
+        assertThat(SampleObjects.kindOf(now).strategy().validateStatusUpdate(now, old).toString())
                 .contains("may not be transitioned to non-terminated state");
     }
 
@@ -260,12 +260,12 @@ class PodValidationTest {
                                 .formatted(policy));
         old.set(
                 "status",
-                Samples.tree(
+                SampleObjects.tree(
                         "containerStatuses: [{name: c, state: {terminated: {exitCode: %d}}}]"
                                 .formatted(code)));
         ObjectNode now = old.deepCopy();
-        now.set("status", Samples.tree("containerStatuses: [{name: c, state: {running: {}}}]"));
-        assertThat(Samples.kindOf(now).strategy().validateStatusUpdate(now, old)).isEmpty();
+        now.set("status", SampleObjects.tree("containerStatuses: [{name: c, state: {running: {}}}]"));
+        assertThat(SampleObjects.kindOf(now).strategy().validateStatusUpdate(now, old)).isEmpty();
     }
 
     @Test
@@ -275,7 +275,7 @@ class PodValidationTest {
                         "nodeSelector: {beta.kubernetes.io/os: linux}, containers: [{name: c,"
                             + " image: x, env: [{name: A}, {name: A}], ports: [{containerPort: 80},"
                             + " {containerPort: 80}], resources: {limits: {memory: 100m}}}]");
-        assertThat(Samples.kindOf(pod).strategy().warnings(pod, null))
+        assertThat(SampleObjects.kindOf(pod).strategy().warnings(pod, null))
                 .containsExactly(
                         "spec.nodeSelector[beta.kubernetes.io/os]: deprecated since v1.14; use"
                                 + " \"kubernetes.io/os\" instead",
@@ -287,7 +287,7 @@ class PodValidationTest {
                                 + " \"100m\" is invalid, must be an integer",
                         "spec.containers[0].resources.requests[memory]: fractional byte value"
                                 + " \"100m\" is invalid, must be an integer");
-        assertThat(Samples.objections(pod)).isEmpty();
+        assertThat(SampleObjects.objections(pod)).isEmpty();
     }
 
     @Test
@@ -297,9 +297,9 @@ class PodValidationTest {
                         "nodeSelector: {}, tolerations: [], containers: [{name: c, image: x, args:"
                                 + " []}]");
         ObjectNode written = pod("containers: [{name: c, image: x}]");
-        assertThat(Samples.objections(written, old)).isEmpty();
+        assertThat(SampleObjects.objections(written, old)).isEmpty();
         old.withObject("/metadata").put("generation", 3);
-        Samples.kindOf(written).strategy().prepareForUpdate(written, old);
+        SampleObjects.kindOf(written).strategy().prepareForUpdate(written, old);
         assertThat(written.at("/metadata/generation").asInt()).isEqualTo(3);
     }
 
@@ -307,7 +307,7 @@ class PodValidationTest {
     @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void longListsAreNotComparedPairByPair() {
         ObjectNode pod =
-                Samples.defaulted(
+                SampleObjects.defaulted(
                         "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: default},"
                                 + " spec: {containers: [{name: a, image: b}]}}");
         ObjectNode spec = Json.ensureObject(pod, "spec");
@@ -320,6 +320,6 @@ class PodValidationTest {
             ports.addObject();
             policies.addObject();
         }
-        assertThat(Samples.objections(pod)).isNotEmpty();
+        assertThat(SampleObjects.objections(pod)).isNotEmpty();
     }
 }

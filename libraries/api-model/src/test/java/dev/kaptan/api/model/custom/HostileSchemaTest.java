@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.custom;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +20,7 @@ import java.util.List;
 /** Schemas and objects that ask for too much are refused, not carried out. */
 class HostileSchemaTest {
 
-    private static final DefinitionRules DEFINITIONS = new DefinitionRules(new NoRules());
+    private static final CrdValidator DEFINITIONS = new CrdValidator(new NoOpRuleCompiler());
 
     private static ObjectNode definition(JsonNode spec) {
         ObjectNode definition =
@@ -113,7 +113,7 @@ class HostileSchemaTest {
         for (int i = 0; i < 100_000; i++) {
             list.addObject();
         }
-        CustomSchema custom = custom(schema);
+        CustomResourceSchema custom = custom(schema);
         assertThatThrownBy(() -> custom.applyDefaults(object)).isInstanceOf(ApiException.class);
     }
 
@@ -135,10 +135,10 @@ class HostileSchemaTest {
         assertThat(check(schema, object)).singleElement();
     }
 
-    private static CustomSchema custom(JsonNode spec) {
-        return CustomSchema.of(
+    private static CustomResourceSchema custom(JsonNode spec) {
+        return CustomResourceSchema.of(
                 (ObjectNode) definition(spec).at("/spec/versions/0/schema/openAPIV3Schema"),
-                new NoRules());
+                new NoOpRuleCompiler());
     }
 
     private static List<Cause> check(JsonNode schema, ObjectNode object) {

@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.custom;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.api.model.Truth;
+import dev.kaptan.api.model.UpstreamFixtures;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.status.Status.Cause;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -40,12 +40,12 @@ class UpstreamRatchetingTest {
                 "a": {"type": "integer"}, "b": {"type": "integer"}}}}}}}
             """;
 
-    private final CustomSchema schema =
-            CustomSchema.of((ObjectNode) Json.parse(SCHEMA), new NoRules());
+    private final CustomResourceSchema schema =
+            CustomResourceSchema.of((ObjectNode) Json.parse(SCHEMA), new NoOpRuleCompiler());
 
     @TestFactory
     Stream<DynamicTest> letsUnchangedFaultsPass() {
-        return Truth.cases("crd-ratcheting.json")
+        return UpstreamFixtures.cases("crd-ratcheting.json")
                 .filter(row -> !row.path("message").asString("").contains("failed rule"))
                 .filter(row -> !row.path("title").asString().equals("and back to bad"))
                 .map(row ->
@@ -57,7 +57,7 @@ class UpstreamRatchetingTest {
     /** The one row that starts where the row before it ended. */
     @TestFactory
     Stream<DynamicTest> refusesAFaultThatComesBack() {
-        return Truth.cases("crd-ratcheting.json")
+        return UpstreamFixtures.cases("crd-ratcheting.json")
                 .filter(row -> row.path("title").asString().equals("and back to bad"))
                 .map(row ->
                         DynamicTest.dynamicTest("f", () -> check(Json.parse("{\"f\": 1}"), row)));

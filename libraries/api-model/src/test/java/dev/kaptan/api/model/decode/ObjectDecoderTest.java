@@ -1,13 +1,13 @@
 package dev.kaptan.api.model.decode;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.decode.ObjectDecoder.BodyFormat;
+import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.Samples;
-import dev.kaptan.api.model.decode.ObjectDecoder.Decoded;
-import dev.kaptan.api.model.decode.ObjectDecoder.Format;
-import dev.kaptan.api.model.kind.Kind;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 
 class ObjectDecoderTest {
 
-    private final Kind deployments = Samples.kind("apps/v1", "Deployment");
+    private final Kind deployments = SampleObjects.kind("apps/v1", "Deployment");
 
     @ParameterizedTest
     @CsvSource(
@@ -65,7 +65,7 @@ class ObjectDecoderTest {
 
     @Test
     void warnsOfUnknownAndDuplicateFieldsAndDropsThem() {
-        Decoded decoded =
+        DecodedObject decoded =
                 decode(
                         "{'spec':{'foo':1,'replicas':1,'replicas':2,'Paused':true}}",
                         FieldValidation.WARN);
@@ -74,7 +74,7 @@ class ObjectDecoderTest {
                         "unknown field \"spec.foo\"",
                         "duplicate field \"spec.replicas\"",
                         "unknown field \"spec.Paused\"");
-        assertThat(decoded.object().path("spec")).isEqualTo(Samples.tree("replicas: 2"));
+        assertThat(decoded.object().path("spec")).isEqualTo(SampleObjects.tree("replicas: 2"));
     }
 
     @Test
@@ -87,31 +87,31 @@ class ObjectDecoderTest {
 
     @Test
     void dropsThemSilentlyWhereValidationIgnores() {
-        Decoded decoded = decode("{'spec':{'foo':1}}", FieldValidation.IGNORE);
+        DecodedObject decoded = decode("{'spec':{'foo':1}}", FieldValidation.IGNORE);
         assertThat(decoded.warnings()).isEmpty();
         assertThat(decoded.object().path("spec").isEmpty()).isTrue();
     }
 
     @Test
     void dropsNullsAndCompletesTheKind() {
-        Decoded decoded =
+        DecodedObject decoded =
                 decode(
                         "{'metadata':{'creationTimestamp':null},'spec':null}",
                         FieldValidation.STRICT);
         assertThat(decoded.object())
-                .isEqualTo(Samples.tree("{metadata: {}, kind: Deployment, apiVersion: apps/v1}"));
+                .isEqualTo(SampleObjects.tree("{metadata: {}, kind: Deployment, apiVersion: apps/v1}"));
     }
 
     @Test
     void writesQuantitiesAndTimesInOneForm() {
-        Decoded decoded =
+        DecodedObject decoded =
                 decode(
                         "{'metadata':{'creationTimestamp':'2026-01-01T02:00:00.5+02:00'},'spec':{'template':{'spec':{'containers':[{'resources':{'limits':{'cpu':0.5,'memory':'1024Mi'}}}]}}}}",
                         FieldValidation.STRICT);
         assertThat(decoded.object().at("/metadata/creationTimestamp").asString())
                 .isEqualTo("2026-01-01T00:00:00Z");
         assertThat(decoded.object().at("/spec/template/spec/containers/0/resources/limits"))
-                .isEqualTo(Samples.tree("{cpu: 500m, memory: 1Gi}"));
+                .isEqualTo(SampleObjects.tree("{cpu: 500m, memory: 1Gi}"));
     }
 
     @Test
@@ -147,8 +147,8 @@ class ObjectDecoderTest {
                 .hasMessageContaining("fieldValidation");
     }
 
-    private Decoded decode(String body, FieldValidation validation) {
+    private DecodedObject decode(String body, FieldValidation validation) {
         byte[] bytes = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        return ObjectDecoder.decode(deployments, bytes, Format.JSON, validation);
+        return ObjectDecoder.decode(deployments, bytes, BodyFormat.JSON, validation);
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.decode;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.UpstreamFixtures;
+import dev.kaptan.api.model.decode.ObjectDecoder.BodyFormat;
+import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.Samples;
-import dev.kaptan.api.model.Truth;
-import dev.kaptan.api.model.decode.ObjectDecoder.Format;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -24,7 +24,7 @@ class UpstreamDecodingTest {
 
     @TestFactory
     Stream<DynamicTest> decodesAsUpstream() {
-        return Truth.cases("decode-builtin.json")
+        return UpstreamFixtures.cases("decode-builtin.json")
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 "'" + row.path("body").asString() + "'", () -> check(row)));
@@ -44,19 +44,19 @@ class UpstreamDecodingTest {
         if (row.has(error)) {
             return row.path(error).asString();
         }
-        return Truth.withoutEmpty(row.path("result")).toString();
+        return UpstreamFixtures.withoutEmpty(row.path("result")).toString();
     }
 
     private static String answer(JsonNode row, FieldValidation validation) {
         var kind =
-                Samples.kind(
+                SampleObjects.kind(
                         row.path("kind").asString().equals("Deployment") ? "apps/v1" : "v1",
                         row.path("kind").asString());
-        var format = Format.valueOf(row.path("format").asString().toUpperCase(Locale.ROOT));
+        var format = BodyFormat.valueOf(row.path("format").asString().toUpperCase(Locale.ROOT));
         byte[] body = row.path("body").asString().getBytes(StandardCharsets.UTF_8);
         try {
             var decoded = ObjectDecoder.decode(kind, body, format, validation);
-            return Truth.withoutEmpty(decoded.object()).toString();
+            return UpstreamFixtures.withoutEmpty(decoded.object()).toString();
         } catch (ApiException refused) {
             return String.valueOf(refused.getMessage())
                     .replaceFirst("^.* cannot be handled as a \\w+: ", "")

@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.decode;
 
+import dev.kaptan.api.model.UpstreamFixtures;
+import dev.kaptan.api.model.json.GoValueNormalizer;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.MalformedBodyException;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.Truth;
-import dev.kaptan.api.model.json.GoValues;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedException;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -20,7 +20,7 @@ class UpstreamJsonTest {
 
     @TestFactory
     Stream<DynamicTest> readsTextsAsUpstream() {
-        return Truth.rows("json.tsv")
+        return UpstreamFixtures.rows("json.tsv")
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 "'" + row.getFirst() + "'",
@@ -37,10 +37,10 @@ class UpstreamJsonTest {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         try {
             var document = Json.object().set("a", Json.parse(body));
-            GoValues.limitNumbers(document);
+            GoValueNormalizer.limitNumbers(document);
             return written(document.path("a"));
-        } catch (MalformedException refused) {
-            String syntax = GoJsonSyntax.error(body);
+        } catch (MalformedBodyException refused) {
+            String syntax = GoJsonSyntaxChecker.error(body);
             return "error: " + (syntax == null ? refused.getMessage() : syntax);
         }
     }

@@ -17,20 +17,20 @@ class JsonTest {
     void saysWhereTextIsMalformed() {
         assertThatThrownBy(() -> Json.parse("{\"a\": tru}"))
                 .isInstanceOfSatisfying(
-                        MalformedException.class, e -> assertThat(e.offset()).isBetween(6L, 10L))
+                        MalformedBodyException.class, e -> assertThat(e.offset()).isBetween(6L, 10L))
                 .hasMessageContaining("line 1, column");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "{\"a\":1}{}", "{'a':1}", "{\"a\":1,}", "nul", "[1,]"})
     void refusesWhatIsNotOneDocument(String text) {
-        assertThatThrownBy(() -> Json.parse(text)).isInstanceOf(MalformedException.class);
+        assertThatThrownBy(() -> Json.parse(text)).isInstanceOf(MalformedBodyException.class);
     }
 
     @Test
     void refusesAbsurdNesting() {
         String deep = "[".repeat(100_000);
-        assertThatThrownBy(() -> Json.parse(deep)).isInstanceOf(MalformedException.class);
+        assertThatThrownBy(() -> Json.parse(deep)).isInstanceOf(MalformedBodyException.class);
     }
 
     @Test
@@ -117,10 +117,10 @@ class JsonTest {
             laughs.append("a%d: &a%d [%s]\n".formatted(i, i, ("*a" + (i - 1) + ",").repeat(9)));
         }
         assertThatThrownBy(() -> yaml(laughs.toString()))
-                .isInstanceOf(MalformedException.class)
+                .isInstanceOf(MalformedBodyException.class)
                 .hasMessage("document contains excessive aliasing");
-        assertThatThrownBy(() -> yaml("a: &a [*a]")).isInstanceOf(MalformedException.class);
-        assertThatThrownBy(() -> yaml("[".repeat(100_000))).isInstanceOf(MalformedException.class);
+        assertThatThrownBy(() -> yaml("a: &a [*a]")).isInstanceOf(MalformedBodyException.class);
+        assertThatThrownBy(() -> yaml("[".repeat(100_000))).isInstanceOf(MalformedBodyException.class);
     }
 
     private static JsonNode yaml(String text) {

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.jsonpath;
 
+import dev.kaptan.api.model.SampleObjects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.Samples;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 class JsonPathTest {
 
     private final ObjectNode object =
-            Samples.tree(
+            SampleObjects.tree(
                     """
                     spec: {replicas: 3, a.b: dotted}
                     status:

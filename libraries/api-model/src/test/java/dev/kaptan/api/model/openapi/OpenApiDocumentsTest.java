@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.openapi;
 
+import dev.kaptan.api.model.GoldenFiles;
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.Golden;
-import dev.kaptan.api.model.builtin.BuiltInKinds;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 
@@ -24,16 +24,16 @@ class OpenApiDocumentsTest {
 
     @Test
     void describesASmallGroupAsTheGoldenFileDoes() throws IOException {
-        Golden.check(
+        GoldenFiles.check(
                 "openapi/v3-coordination.json",
-                Json.pretty(Fragments.tree(documents.v3("apis/coordination.k8s.io/v1"))));
+                Json.pretty(FragmentJoiner.tree(documents.v3("apis/coordination.k8s.io/v1"))));
     }
 
     @Test
     void everyReferenceHasATarget() {
-        assertThat(dangling(Fragments.tree(documents.v2()), "/definitions/")).isEmpty();
+        assertThat(dangling(FragmentJoiner.tree(documents.v2()), "/definitions/")).isEmpty();
         for (String path : documents.v3Paths()) {
-            assertThat(dangling(Fragments.tree(documents.v3(path)), "/components/schemas/"))
+            assertThat(dangling(FragmentJoiner.tree(documents.v3(path)), "/components/schemas/"))
                     .as(path)
                     .isEmpty();
         }
@@ -42,7 +42,7 @@ class OpenApiDocumentsTest {
     @Test
     void operationIdsAreUnique() {
         List<String> ids = new ArrayList<>();
-        for (JsonNode path : Fragments.tree(documents.v2()).path("paths")) {
+        for (JsonNode path : FragmentJoiner.tree(documents.v2()).path("paths")) {
             path.forEach(operation -> {
                 if (operation.has("operationId")) {
                     ids.add(operation.path("operationId").asString());
@@ -55,7 +55,7 @@ class OpenApiDocumentsTest {
     @Test
     void containersSayHowTheyMerge() {
         JsonNode containers =
-                Fragments.tree(documents.v2())
+                FragmentJoiner.tree(documents.v2())
                         .at("/definitions/io.k8s.api.core.v1.PodSpec/properties/containers");
         assertThat(containers.path("x-kubernetes-patch-merge-key").asString()).isEqualTo("name");
         assertThat(containers.path("x-kubernetes-list-type").asString()).isEqualTo("map");
@@ -68,7 +68,7 @@ class OpenApiDocumentsTest {
     @Test
     void fieldsAreDescribed() {
         var silent = new ArrayList<String>();
-        Fragments.tree(documents.v2())
+        FragmentJoiner.tree(documents.v2())
                 .path("definitions")
                 .forEachEntry((type, schema) ->
                         schema.path("properties")
@@ -86,7 +86,7 @@ class OpenApiDocumentsTest {
     @Test
     void namesTheKindOfEveryDefinitionThatIsOne() {
         JsonNode kind =
-                Fragments.tree(documents.v2())
+                FragmentJoiner.tree(documents.v2())
                         .at(
                                 "/definitions/io.k8s.api.apps.v1.Deployment/x-kubernetes-group-version-kind/0");
         assertThat(kind)

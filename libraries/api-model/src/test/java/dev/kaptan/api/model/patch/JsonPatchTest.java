@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.patch;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

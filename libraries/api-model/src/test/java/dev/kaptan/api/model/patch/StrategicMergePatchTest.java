@@ -1,13 +1,13 @@
 package dev.kaptan.api.model.patch;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import dev.kaptan.api.model.Samples;
-import dev.kaptan.api.model.builtin.Definitions;
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.builtin.OpenApiDefinitions;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.status.ApiException;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -17,11 +17,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 class StrategicMergePatchTest {
 
-    private static final Schema POD_SPEC = Definitions.schema("io.k8s.api.core.v1.PodSpec");
+    private static final Schema POD_SPEC = OpenApiDefinitions.schema("io.k8s.api.core.v1.PodSpec");
     private static final Schema META =
-            Definitions.schema("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta");
+            OpenApiDefinitions.schema("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta");
     private static final Schema DEPLOYMENT_SPEC =
-            Definitions.schema("io.k8s.api.apps.v1.DeploymentSpec");
+            OpenApiDefinitions.schema("io.k8s.api.apps.v1.DeploymentSpec");
 
     @Test
     void mergesContainersByName() {
@@ -193,10 +193,10 @@ class StrategicMergePatchTest {
     }
 
     private static ObjectNode merge(Schema schema, String document, String patch) {
-        return StrategicMergePatch.apply(Samples.tree(document), Samples.tree(patch), schema);
+        return StrategicMergePatch.apply(SampleObjects.tree(document), SampleObjects.tree(patch), schema);
     }
 
     private static void assertMerge(Schema schema, String document, String patch, String expected) {
-        assertThat(merge(schema, document, patch)).isEqualTo(Samples.tree(expected));
+        assertThat(merge(schema, document, patch)).isEqualTo(SampleObjects.tree(expected));
     }
 }

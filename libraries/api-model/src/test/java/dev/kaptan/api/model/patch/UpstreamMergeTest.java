@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.patch;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.UpstreamFixtures;
+import dev.kaptan.api.model.status.ApiException;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.Samples;
-import dev.kaptan.api.model.Truth;
-import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -19,12 +19,12 @@ class UpstreamMergeTest {
 
     @TestFactory
     Stream<DynamicTest> mergesAsUpstream() {
-        return Truth.cases("strategic-merge.json").map(row -> test(row, "object"));
+        return UpstreamFixtures.cases("strategic-merge.json").map(row -> test(row, "object"));
     }
 
     @TestFactory
     Stream<DynamicTest> takesThePatchesOfKubectlApply() {
-        return Truth.cases("three-way-merge.json").map(row -> test(row, "current"));
+        return UpstreamFixtures.cases("three-way-merge.json").map(row -> test(row, "current"));
     }
 
     private static DynamicTest test(JsonNode row, String before) {
@@ -38,7 +38,7 @@ class UpstreamMergeTest {
 
     private static JsonNode answer(JsonNode row, String before) {
         String kind = row.path("kind").asString();
-        var schema = Samples.kind(kind.equals("Deployment") ? "apps/v1" : "v1", kind).schema();
+        var schema = SampleObjects.kind(kind.equals("Deployment") ? "apps/v1" : "v1", kind).schema();
         try {
             return StrategicMergePatch.apply(
                     (ObjectNode) row.get(before), (ObjectNode) row.get("patch"), schema);

@@ -1,5 +1,12 @@
 package dev.kaptan.api.model.protobuf;
 
+import dev.kaptan.api.model.UpstreamFixtures;
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.decode.FieldValidation;
+import dev.kaptan.api.model.decode.ObjectDecoder;
+import dev.kaptan.api.model.decode.ObjectDecoder.BodyFormat;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.Descriptor;
@@ -8,13 +15,6 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 
-import dev.kaptan.api.model.Truth;
-import dev.kaptan.api.model.builtin.BuiltInKinds;
-import dev.kaptan.api.model.decode.FieldValidation;
-import dev.kaptan.api.model.decode.ObjectDecoder;
-import dev.kaptan.api.model.decode.ObjectDecoder.Format;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.kind.Kind;
 
 import io.kubernetes.client.proto.Runtime;
 
@@ -43,8 +43,8 @@ class UpstreamProtobufTest {
         return answers(
                 kind -> true,
                 (kind, answer) ->
-                        assertThat(decoded(kind, protobuf(answer), Format.PROTOBUF))
-                                .isEqualTo(decoded(kind, json(answer), Format.JSON)));
+                        assertThat(decoded(kind, protobuf(answer), BodyFormat.PROTOBUF))
+                                .isEqualTo(decoded(kind, json(answer), BodyFormat.JSON)));
     }
 
     @TestFactory
@@ -52,7 +52,7 @@ class UpstreamProtobufTest {
         return answers(
                 kind -> !kind.group().equals(NOT_PUBLISHED),
                 (kind, answer) -> {
-                    var form = new ProtobufForm(kind.apiVersion(), kind.kind(), kind.definition());
+                    var form = new ProtobufEncoder(kind.apiVersion(), kind.kind(), kind.definition());
                     byte[] written = form.object(json(answer));
                     Descriptor type = official(kind);
                     assertThat(withoutZeros(contents(written, type)))
@@ -62,7 +62,7 @@ class UpstreamProtobufTest {
 
     private static Stream<DynamicTest> answers(
             Predicate<Kind> checked, BiConsumer<Kind, JsonNode> check) {
-        return Json.parse(Truth.bytes("protobuf.json"))
+        return Json.parse(UpstreamFixtures.bytes("protobuf.json"))
                 .path("answers")
                 .valueStream()
                 .flatMap(answer -> {
@@ -89,8 +89,8 @@ class UpstreamProtobufTest {
         return Base64.getDecoder().decode(answer.path("protobuf").asString());
     }
 
-    private static JsonNode decoded(Kind kind, byte[] body, Format format) {
-        return Truth.asProtobufKeepsIt(
+    private static JsonNode decoded(Kind kind, byte[] body, BodyFormat format) {
+        return UpstreamFixtures.asProtobufKeepsIt(
                 ObjectDecoder.decode(kind, body, format, FieldValidation.STRICT).object());
     }
 

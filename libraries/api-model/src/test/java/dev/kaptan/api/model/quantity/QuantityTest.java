@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.quantity;
 
+import dev.kaptan.api.model.UpstreamFixtures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.Truth;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.RepeatedTest;
@@ -50,7 +50,7 @@ class QuantityTest {
     /** Upstream's answers, with those of fields of a Pod, which are rounded to thousandths. */
     @TestFactory
     Stream<DynamicTest> readsAndWritesAsUpstream() {
-        return Truth.rows("quantity.tsv")
+        return UpstreamFixtures.rows("quantity.tsv")
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 "'" + row.getFirst() + "'",

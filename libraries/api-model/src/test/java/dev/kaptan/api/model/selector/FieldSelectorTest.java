@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.selector;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.kind.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.Samples;
-import dev.kaptan.api.model.kind.Kind;
 
 import org.junit.jupiter.api.Test;
 
@@ -12,9 +12,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 class FieldSelectorTest {
 
-    private final Kind pods = Samples.kind("v1", "Pod");
+    private final Kind pods = SampleObjects.kind("v1", "Pod");
     private final ObjectNode pod =
-            Samples.tree(
+            SampleObjects.tree(
                     "{metadata: {name: a, namespace: n}, spec: {nodeName: x}, status: {phase:"
                             + " Running}}");
 
@@ -42,7 +42,7 @@ class FieldSelectorTest {
     void refusesFieldsThatTheKindDoesNotHave() {
         assertThatThrownBy(() -> FieldSelector.parse("spec.foo=x", pods))
                 .hasMessage("field label not supported: spec.foo");
-        assertThatThrownBy(() -> FieldSelector.parse("spec.foo=x", Samples.kind("v1", "ConfigMap")))
+        assertThatThrownBy(() -> FieldSelector.parse("spec.foo=x", SampleObjects.kind("v1", "ConfigMap")))
                 .hasMessage(
                         "\"spec.foo\" is not a known field selector: only \"metadata.name\","
                                 + " \"metadata.namespace\"");

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.selector;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.Samples;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -42,7 +42,7 @@ class LabelSelectorTest {
                 "in=x|false",
             })
     void selectsByTheSyntaxOfKubectl(String selector, boolean expected) {
-        ObjectNode labels = Samples.tree("{app: web, size: '4', empty: ''}");
+        ObjectNode labels = SampleObjects.tree("{app: web, size: '4', empty: ''}");
         assertThat(LabelSelector.parse(selector).matches(labels)).isEqualTo(expected);
     }
 
@@ -75,12 +75,12 @@ class LabelSelectorTest {
     void readsTheJsonForm() {
         var selector =
                 LabelSelector.of(
-                        Samples.tree(
+                        SampleObjects.tree(
                                 "{matchLabels: {app: web}, matchExpressions: [{key: tier, operator:"
                                         + " In, values: [a, b]}, {key: old, operator:"
                                         + " DoesNotExist}]}"));
-        assertThat(selector.matches(Samples.tree("{app: web, tier: b}"))).isTrue();
-        assertThat(selector.matches(Samples.tree("{app: web, tier: b, old: x}"))).isFalse();
+        assertThat(selector.matches(SampleObjects.tree("{app: web, tier: b}"))).isTrue();
+        assertThat(selector.matches(SampleObjects.tree("{app: web, tier: b, old: x}"))).isFalse();
         assertThat(selector).hasToString("app=web,!old,tier in (a,b)");
     }
 

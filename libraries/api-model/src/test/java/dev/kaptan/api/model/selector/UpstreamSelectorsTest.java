@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.selector;
 
+import dev.kaptan.api.model.UpstreamFixtures;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.Truth;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -30,7 +30,7 @@ class UpstreamSelectorsTest {
     }
 
     private static Stream<DynamicTest> tests(String table, UnaryOperator<String> parser) {
-        return Truth.rows(table)
+        return UpstreamFixtures.rows(table)
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 "'" + row.getFirst() + "'",

@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.status;
 
+import dev.kaptan.api.model.GoldenFiles;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException.DeniedAccess;
+import dev.kaptan.api.model.status.Status.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.Golden;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.ApiException.Access;
-import dev.kaptan.api.model.status.Status.Cause;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -50,12 +50,12 @@ class StatusTest {
                     new Sample(
                             "accessDenied",
                             ApiException.accessDenied(
-                                    "jane", new Access("list", "", "pods", "", "default", ""), "")),
+                                    "jane", new DeniedAccess("list", "", "pods", "", "default", ""), "")),
                     new Sample(
                             "accessDeniedCluster",
                             ApiException.accessDenied(
                                     "jane",
-                                    new Access("update", "apps", "deployments", "scale", "", "web"),
+                                    new DeniedAccess("update", "apps", "deployments", "scale", "", "web"),
                                     "no rule")),
                     new Sample(
                             "pathDenied", ApiException.pathDenied("jane", "get", "/metrics", "")),
@@ -94,7 +94,7 @@ class StatusTest {
     }
 
     private static void check(Sample sample) throws IOException {
-        Golden.check(
+        GoldenFiles.check(
                 "status/" + sample.name() + ".json", Json.pretty(sample.error().status().toJson()));
     }
 

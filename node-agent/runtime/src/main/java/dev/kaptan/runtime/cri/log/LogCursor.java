@@ -19,10 +19,10 @@ final class LogCursor implements AutoCloseable {
      *
      * @param key names it also after it was renamed
      */
-    private record Part(InputStream in, LineReader lines, @Nullable Object key) {}
+    private record OpenLogFile(InputStream in, LineReader lines, @Nullable Object key) {}
 
     private final Path log;
-    private @Nullable Part part;
+    private @Nullable OpenLogFile part;
     private boolean complete;
 
     LogCursor(Path log) {
@@ -34,7 +34,7 @@ final class LogCursor implements AutoCloseable {
         close();
         try {
             InputStream in = Files.newInputStream(file);
-            part = new Part(in, new LineReader(in), key(file));
+            part = new OpenLogFile(in, new LineReader(in), key(file));
             complete = false;
         } catch (NoSuchFileException e) {
             part = null; // renamed or dropped meanwhile: the next look finds its successor

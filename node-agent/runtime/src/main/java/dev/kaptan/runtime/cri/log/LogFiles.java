@@ -1,9 +1,9 @@
 package dev.kaptan.runtime.cri.log;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.PodIdentity;
 import static java.util.Objects.requireNonNull;
 
-import dev.kaptan.runtime.PodIdentity;
-import dev.kaptan.runtime.RuntimeFailure;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,8 +48,8 @@ public final class LogFiles {
         try {
             Files.createDirectories(directoryOf(log));
         } catch (IOException e) {
-            throw RuntimeFailure.of(
-                    RuntimeFailure.Kind.CREATE, "the log cannot be kept: " + e.getMessage(), e);
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.CREATE, "the log cannot be kept: " + e.getMessage(), e);
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.cri.log;
 
+import dev.kaptan.runtime.LogSink.LogStream;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.kaptan.runtime.LogSink.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ import java.util.Arrays;
  * @param complete false if the container's line goes on in the next of its stream
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by nobody; copies would only cost
-record LogLine(String time, Stream stream, boolean complete, byte[] content) {
+record LogLine(String time, LogStream stream, boolean complete, byte[] content) {
 
     /** Null for what is no such line: the end of a file may be lost with the machine's power. */
     static @Nullable LogLine parse(byte[] line) {
@@ -30,7 +30,7 @@ record LogLine(String time, Stream stream, boolean complete, byte[] content) {
         }
         return new LogLine(
                 new String(line, 0, time, US_ASCII),
-                line[time + 4] == 'e' ? Stream.STDERR : Stream.STDOUT,
+                line[time + 4] == 'e' ? LogStream.STDERR : LogStream.STDOUT,
                 line[stream + 1] == 'F',
                 Arrays.copyOfRange(line, tags + 1, line.length));
     }

@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.cri.log;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
-import dev.kaptan.runtime.LogSink.Stream;
-import dev.kaptan.runtime.adapter.LogFilters.Counting;
-import dev.kaptan.runtime.adapter.LogFilters.Enough;
+import dev.kaptan.runtime.LogSink.LogStream;
+import dev.kaptan.runtime.adapter.LogFilters.LimitingLogSink;
+import dev.kaptan.runtime.adapter.LogFilters.StopCopyException;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,7 +29,7 @@ public final class LogReader {
     private final Path log;
     private final LogOptions options;
     private final LogSink sink;
-    private final Set<Stream> begun = EnumSet.noneOf(Stream.class);
+    private final Set<LogStream> begun = EnumSet.noneOf(LogStream.class);
 
     private LogReader(Path log, LogOptions options, LogSink sink) {
         this.log = log;
@@ -43,12 +43,12 @@ public final class LogReader {
     public static void copy(Path log, LogOptions options, LogSink sink, BooleanSupplier goesOn)
             throws IOException, InterruptedException {
         Long limit = options.limitBytes();
-        var counting = new Counting(sink, limit == null ? Long.MAX_VALUE : limit);
+        var counting = new LimitingLogSink(sink, limit == null ? Long.MAX_VALUE : limit);
         try (var cursor = new LogCursor(log)) {
             var reader = new LogReader(log, options, counting);
             reader.moveToTail(cursor);
             reader.copy(cursor, goesOn);
-        } catch (Enough e) {
+        } catch (StopCopyException e) {
             return; // as the caller wanted it
         } catch (ClosedByInterruptException e) {
             Thread.interrupted();

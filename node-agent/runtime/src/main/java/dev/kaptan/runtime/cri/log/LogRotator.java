@@ -1,7 +1,7 @@
 package dev.kaptan.runtime.cri.log;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogRotation;
-import dev.kaptan.runtime.RuntimeFailure;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,7 +54,7 @@ public final class LogRotator {
                     rotate(log, reopen);
                 }
             }
-        } catch (IOException | RuntimeFailure e) {
+        } catch (IOException | ContainerRuntimeException e) {
             LOG.debug("Logs are rotated later", e);
         }
     }
@@ -64,7 +64,7 @@ public final class LogRotator {
         Files.move(log, rotated);
         try {
             reopen.run();
-        } catch (RuntimeFailure e) {
+        } catch (ContainerRuntimeException e) {
             Files.move(rotated, log); // the engine goes on writing there
             throw e;
         }

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.cri.network;
 
+import dev.kaptan.runtime.address.Cidr;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
-import dev.kaptan.runtime.address.Cidr;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -48,13 +48,13 @@ public final class BridgeDevice {
     private BridgeDevice() {}
 
     /** Calls of the kernel about one interface. */
-    private interface Calls {
+    private interface InterfaceIoctl {
         /** False where the kernel refuses. */
         boolean call(long operation) throws Throwable;
     }
 
-    private interface Work {
-        boolean run(MemorySegment request, Calls kernel) throws Throwable;
+    private interface InterfaceOperation {
+        boolean run(MemorySegment request, InterfaceIoctl kernel) throws Throwable;
     }
 
     /**
@@ -100,7 +100,7 @@ public final class BridgeDevice {
                 });
     }
 
-    private static boolean about(String name, Work work) {
+    private static boolean about(String name, InterfaceOperation work) {
         try (var arena = Arena.ofConfined()) {
             int socket =
                     (int)

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.cri.network;
 
+import dev.kaptan.runtime.address.Cidr;
 import static java.util.Objects.requireNonNull;
 
-import dev.kaptan.runtime.address.Cidr;
 
 import java.nio.file.Path;
 
@@ -45,5 +45,5 @@ public sealed interface CniSettings {
     }
 
     /** The engine's owner: its CNI configuration is taken as it is. */
-    record Engines() implements CniSettings {}
+    record EngineManaged() implements CniSettings {}
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.runtime.cri.stream;
 
 import dev.kaptan.runtime.http.EngineStream;
-import dev.kaptan.runtime.spdy.SpdyFrames;
+import dev.kaptan.runtime.spdy.SpdySession;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,19 +12,19 @@ final class SpdyConnection {
     private static final int PIECE = 32 * 1024;
 
     private final EngineStream connection;
-    private final SpdyFrames frames;
+    private final SpdySession frames;
 
     SpdyConnection(EngineStream connection) {
         this.connection = connection;
-        this.frames = new SpdyFrames(bytes -> connection.out().write(bytes));
+        this.frames = new SpdySession(bytes -> connection.out().write(bytes));
     }
 
-    SpdyFrames frames() {
+    SpdySession frames() {
         return frames;
     }
 
     /** Hands over everything until the other side says goodbye; then frees what it took. */
-    void receive(SpdyFrames.Receiver receiver) throws IOException {
+    void receive(SpdySession.FrameListener receiver) throws IOException {
         InputStream in = connection.in();
         byte[] buffer = new byte[PIECE];
         try (frames) {

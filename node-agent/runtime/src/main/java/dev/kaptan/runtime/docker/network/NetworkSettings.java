@@ -12,9 +12,9 @@ public sealed interface NetworkSettings {
      * @param clusterCidr its subnet, of which every node has a part; its first address is the
      *     host's
      */
-    record Shared(String name, Cidr clusterCidr) implements NetworkSettings {
+    record SharedNetwork(String name, Cidr clusterCidr) implements NetworkSettings {
 
-        public Shared {
+        public SharedNetwork {
             if (!name.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]*")) {
                 throw new IllegalArgumentException("network name must be a plain word, is " + name);
             }
@@ -22,5 +22,5 @@ public sealed interface NetworkSettings {
     }
 
     /** The default bridge of an engine that belongs to this node alone. */
-    record Own() implements NetworkSettings {}
+    record DefaultBridge() implements NetworkSettings {}
 }

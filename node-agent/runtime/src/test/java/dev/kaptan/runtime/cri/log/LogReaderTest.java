@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.cri.log;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.runtime.CollectedLog;
+import dev.kaptan.runtime.CollectingLogSink;
 import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogRotation;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,7 +84,7 @@ class LogReaderTest {
     @Test
     void followsThroughRotations() throws Exception {
         write("stdout F begin");
-        var log = new CollectedLog();
+        var log = new CollectingLogSink();
         var looks = new AtomicInteger();
         LogReader.copy(
                 this.log, LogOptions.following(), log, () -> change(looks.incrementAndGet()));
@@ -149,8 +149,8 @@ class LogReaderTest {
         Files.move(log, log.resolveSibling("0.log.20261217-20000" + LogFiles.parts(log).size()));
     }
 
-    private CollectedLog read(LogOptions options) throws Exception {
-        var collected = new CollectedLog();
+    private CollectingLogSink read(LogOptions options) throws Exception {
+        var collected = new CollectingLogSink();
         LogReader.copy(log, options, collected, () -> false);
         return collected;
     }

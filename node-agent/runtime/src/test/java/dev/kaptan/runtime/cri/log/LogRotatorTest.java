@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.cri.log;
 
+import dev.kaptan.runtime.LogRotation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.runtime.LogRotation;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

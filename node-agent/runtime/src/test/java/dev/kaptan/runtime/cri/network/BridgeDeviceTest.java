@@ -1,9 +1,9 @@
 package dev.kaptan.runtime.cri.network;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.embedded.NeedsRoot;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -20,7 +20,7 @@ public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
             return;
         }
         if (spec.path("metrics").isEmpty()) {
-            spec.putArray("metrics").add(CpuMetric.usual());
+            spec.putArray("metrics").add(CpuUtilizationMetric.usual());
         }
         if (spec.get("behavior") instanceof ObjectNode behavior) {
             scaleUp(Json.ensureObject(behavior, "scaleUp"));
@@ -68,11 +68,11 @@ public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
 
     @Override
     public List<Cause> validateCreate(ObjectNode autoscaler) {
-        return AutoscalerRules.validate(autoscaler);
+        return HpaValidation.validate(autoscaler);
     }
 
     @Override
     public List<Cause> validateUpdate(ObjectNode autoscaler, ObjectNode old) {
-        return AutoscalerRules.validate(autoscaler);
+        return HpaValidation.validate(autoscaler);
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.autoscaling;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.kind.StoredForm;
+import dev.kaptan.api.model.kind.StorageConversion;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -17,27 +17,27 @@ public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
     public void applyDefaults(ObjectNode autoscaler) {
         if (autoscaler.get("spec") instanceof ObjectNode spec
                 && !spec.has("targetCPUUtilizationPercentage")
-                && !V1Form.hasOtherMetrics(autoscaler)) {
-            spec.put("targetCPUUtilizationPercentage", CpuMetric.USUAL_PERCENT);
+                && !HpaV1Conversion.hasOtherMetrics(autoscaler)) {
+            spec.put("targetCPUUtilizationPercentage", CpuUtilizationMetric.USUAL_PERCENT);
         }
     }
 
     @Override
     public void prepareForCreate(ObjectNode autoscaler) {
-        V1Form.keepStatus(autoscaler, Json.object());
+        HpaV1Conversion.keepStatus(autoscaler, Json.object());
         autoscaler.putObject("status").put("currentReplicas", 0).put("desiredReplicas", 0);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode autoscaler, ObjectNode old) {
         super.prepareForUpdate(autoscaler, old);
-        V1Form.keepStatus(autoscaler, old);
+        HpaV1Conversion.keepStatus(autoscaler, old);
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode autoscaler) {
         // The rules of metrics and behavior are about the form that is stored.
-        return AutoscalerRules.validate(new V1Form().toStored(autoscaler));
+        return HpaValidation.validate(new HpaV1Conversion().toStored(autoscaler));
     }
 
     @Override
@@ -46,7 +46,7 @@ public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
     }
 
     @Override
-    public StoredForm storedForm() {
-        return new V1Form();
+    public StorageConversion storedForm() {
+        return new HpaV1Conversion();
     }
 }

@@ -1,14 +1,14 @@
 package dev.kaptan.api.model.builtin.cluster;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.kind.Lifecycle;
-import dev.kaptan.api.model.kind.PartStrategy;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.kind.SubresourceStrategy;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +62,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
 
     /** Reads what is to be signed, which the model cannot. */
     @FunctionalInterface
-    public interface RequestCheck {
+    public interface CsrValidator {
 
         /**
          * What is wrong with a request; empty where nothing is.
@@ -72,7 +72,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         String objection(byte[] pem);
     }
 
-    private final RequestCheck check;
+    private final CsrValidator check;
 
     /** Looks at the type of the PEM block alone. */
     public CertificateSigningRequestStrategy() {
@@ -82,21 +82,21 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
                         : "PEM block type must be CERTIFICATE REQUEST");
     }
 
-    public CertificateSigningRequestStrategy(RequestCheck check) {
+    public CertificateSigningRequestStrategy(CsrValidator check) {
         this.check = check;
     }
 
     /** Upstream takes any name that can stand in a path. */
     @Override
     public List<String> nameObjections(String name) {
-        return NameRules.pathSegment(name);
+        return NameValidation.pathSegment(name);
     }
 
     /** The spec never changes: the signer relies on what was approved. */
     @Override
     public void prepareForUpdate(ObjectNode request, ObjectNode old) {
         super.prepareForUpdate(request, old);
-        Lifecycle.keep(request, old, "spec");
+        StrategySteps.keep(request, old, "spec");
     }
 
     /** A status update signs; it neither approves nor denies. */
@@ -104,11 +104,11 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
     public void prepareForStatusUpdate(ObjectNode request, ObjectNode old) {
         super.prepareForStatusUpdate(request, old);
         ArrayNode conditions = Json.array();
-        RequestConditions.of(old).stream()
-                .filter(RequestConditions::decides)
+        CsrConditionValidation.of(old).stream()
+                .filter(CsrConditionValidation::decides)
                 .forEach(conditions::add);
-        RequestConditions.of(request).stream()
-                .filter(each -> !RequestConditions.decides(each))
+        CsrConditionValidation.of(request).stream()
+                .filter(each -> !CsrConditionValidation.decides(each))
                 .forEach(conditions::add);
         if (request.get("status") instanceof ObjectNode status) {
             status.remove("conditions");
@@ -120,18 +120,18 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
 
     /** Approvals change conditions and nothing else. */
     @Override
-    public @Nullable PartStrategy part(String subresource) {
-        return subresource.equals("approval") ? new Approval() : null;
+    public @Nullable SubresourceStrategy part(String subresource) {
+        return subresource.equals("approval") ? new ApprovalStrategy() : null;
     }
 
-    private static final class Approval implements PartStrategy {
+    private static final class ApprovalStrategy implements SubresourceStrategy {
 
         @Override
         public void prepare(ObjectNode request, ObjectNode old) {
             JsonNode conditions = Json.at(request, "status", "conditions");
-            Lifecycle.keep(request, old, "spec");
-            Lifecycle.keep(request, old, "metadata");
-            Lifecycle.keep(request, old, "status");
+            StrategySteps.keep(request, old, "spec");
+            StrategySteps.keep(request, old, "metadata");
+            StrategySteps.keep(request, old, "status");
             ObjectNode status = Json.ensureObject(request, "status");
             status.remove("conditions");
             if (!conditions.isMissingNode()) {
@@ -142,7 +142,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         @Override
         public List<Cause> validate(ObjectNode request, ObjectNode old) {
             var errors = new FieldErrors();
-            RequestConditions.check(request, old, errors);
+            CsrConditionValidation.check(request, old, errors);
             return errors.causes();
         }
     }
@@ -150,7 +150,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
     @Override
     public List<Cause> validateStatusUpdate(ObjectNode request, ObjectNode old) {
         var errors = new FieldErrors();
-        RequestConditions.check(request, old, errors);
+        CsrConditionValidation.check(request, old, errors);
         String before = Json.text(old, "status", "certificate");
         String after = Json.text(request, "status", "certificate");
         if (!after.equals(before)) {
@@ -198,7 +198,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
                     signer,
                     "the legacy signerName is not allowed via this API version");
         } else {
-            SignerName.check("spec.signerName", signer, errors);
+            SignerNameValidation.check("spec.signerName", signer, errors);
         }
         if (spec.has("expirationSeconds")
                 && spec.path("expirationSeconds").asLong(0) < SHORTEST_SECONDS) {

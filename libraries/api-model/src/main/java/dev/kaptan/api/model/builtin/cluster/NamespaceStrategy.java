@@ -2,8 +2,8 @@ package dev.kaptan.api.model.builtin.cluster;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.Lifecycle;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.names.NameValidation;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -44,13 +44,13 @@ public final class NamespaceStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode namespace, ObjectNode old) {
-        Lifecycle.keep(namespace, old, "spec");
-        Lifecycle.keep(namespace, old, "status");
+        StrategySteps.keep(namespace, old, "spec");
+        StrategySteps.keep(namespace, old, "status");
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode namespace, ObjectNode old) {
-        Lifecycle.keep(namespace, old, "spec");
+        StrategySteps.keep(namespace, old, "spec");
         Json.ensureObject(namespace, "status");
     }
 
@@ -61,6 +61,6 @@ public final class NamespaceStrategy implements KindStrategy {
 
     @Override
     public List<String> nameObjections(String name) {
-        return NameRules.dnsLabel(name);
+        return NameValidation.dnsLabel(name);
     }
 }

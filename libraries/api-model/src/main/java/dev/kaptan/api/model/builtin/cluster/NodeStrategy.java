@@ -3,8 +3,8 @@ package dev.kaptan.api.model.builtin.cluster;
 import dev.kaptan.api.model.builtin.service.Cidr;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.Lifecycle;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -34,12 +34,12 @@ public final class NodeStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode node, ObjectNode old) {
-        Lifecycle.keep(node, old, "status");
+        StrategySteps.keep(node, old, "status");
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode node, ObjectNode old) {
-        Lifecycle.keep(node, old, "spec");
+        StrategySteps.keep(node, old, "spec");
     }
 
     @Override
@@ -81,8 +81,8 @@ public final class NodeStrategy implements KindStrategy {
         String key = taint.path("key").asString("");
         String value = taint.path("value").asString("");
         String effect = taint.path("effect").asString("");
-        errors.invalid(path + ".key", key, NameRules.qualifiedName(key));
-        errors.invalid(path + ".value", value, NameRules.labelValue(value));
+        errors.invalid(path + ".key", key, NameValidation.qualifiedName(key));
+        errors.invalid(path + ".value", value, NameValidation.labelValue(value));
         if (effect.isEmpty()) {
             errors.required(path + ".effect");
         }

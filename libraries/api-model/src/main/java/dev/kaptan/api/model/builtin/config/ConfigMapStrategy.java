@@ -14,16 +14,16 @@ public final class ConfigMapStrategy implements KindStrategy {
     @Override
     public List<Cause> validateCreate(ObjectNode map) {
         var errors = new FieldErrors();
-        long size = DataRules.keys(map.path("data"), "data", errors);
-        size += DataRules.keys(map.path("binaryData"), "binaryData", errors);
+        long size = ConfigDataValidation.keys(map.path("data"), "data", errors);
+        size += ConfigDataValidation.keys(map.path("binaryData"), "binaryData", errors);
         for (String key : map.path("data").propertyNames()) {
             if (map.path("binaryData").has(key)) {
                 errors.invalid("data[" + key + "]", key, "duplicate of key present in binaryData");
             }
         }
-        if (size > DataRules.MOST_BYTES) {
+        if (size > ConfigDataValidation.MOST_BYTES) {
             // Upstream's path of no name prints as this, and users search for the text.
-            errors.tooLong("[]", DataRules.MOST_BYTES);
+            errors.tooLong("[]", ConfigDataValidation.MOST_BYTES);
         }
         return errors.causes();
     }
@@ -31,7 +31,7 @@ public final class ConfigMapStrategy implements KindStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode map, ObjectNode old) {
         var errors = new FieldErrors();
-        DataRules.immutable(map, old, List.of("data", "binaryData"), errors);
+        ConfigDataValidation.immutable(map, old, List.of("data", "binaryData"), errors);
         errors.addAll(validateCreate(map));
         return errors.causes();
     }

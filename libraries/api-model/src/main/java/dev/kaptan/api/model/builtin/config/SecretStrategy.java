@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.config;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -39,11 +39,11 @@ public final class SecretStrategy implements KindStrategy {
         long size = 0;
         for (Map.Entry<String, JsonNode> entry : secret.path("data").properties()) {
             String key = entry.getKey();
-            errors.invalid("data[" + key + "]", key, NameRules.configKey(key));
-            size += DataRules.decodedLength(entry.getValue().asString(""));
+            errors.invalid("data[" + key + "]", key, NameValidation.configKey(key));
+            size += ConfigDataValidation.decodedLength(entry.getValue().asString(""));
         }
-        if (size > DataRules.MOST_BYTES) {
-            errors.tooLong("data", DataRules.MOST_BYTES);
+        if (size > ConfigDataValidation.MOST_BYTES) {
+            errors.tooLong("data", ConfigDataValidation.MOST_BYTES);
         }
         type(secret, errors);
         return errors.causes();
@@ -107,7 +107,7 @@ public final class SecretStrategy implements KindStrategy {
         if (!type.equals(old.path("type").asString(""))) {
             errors.immutable("type", type);
         }
-        DataRules.immutable(secret, old, List.of("data"), errors);
+        ConfigDataValidation.immutable(secret, old, List.of("data"), errors);
         errors.addAll(validateCreate(secret));
         return errors.causes();
     }

@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.builtin.device;
 
-import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -14,18 +14,18 @@ public final class ResourceClaimStrategy extends StatusStrategy {
 
     @Override
     public void applyDefaults(ObjectNode claim) {
-        DeviceRequests.applyDefaults(claim.path("spec"));
+        DeviceRequestDefaults.applyDefaults(claim.path("spec"));
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode claim) {
-        return ClaimRules.check(claim.path("spec"), "spec");
+        return ResourceClaimValidation.check(claim.path("spec"), "spec");
     }
 
     @Override
     public List<Cause> validateUpdate(ObjectNode claim, ObjectNode old) {
         var errors = new FieldErrors();
-        if (!SameMeaning.of(claim.path("spec"), old.path("spec"))) {
+        if (!SemanticEquality.of(claim.path("spec"), old.path("spec"))) {
             errors.immutable("spec", claim.path("spec"));
         }
         return errors.causes();

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.builtin.device;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.meta.MetadataRules;
+import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -17,22 +17,22 @@ public final class ResourceClaimTemplateStrategy implements KindStrategy {
 
     @Override
     public void applyDefaults(ObjectNode template) {
-        DeviceRequests.applyDefaults(template.path("spec").path("spec"));
+        DeviceRequestDefaults.applyDefaults(template.path("spec").path("spec"));
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode template) {
         var errors = new FieldErrors();
         JsonNode labels = Json.at(template, "spec", "metadata", "labels");
-        errors.addAll(MetadataRules.labels(labels, "spec.metadata.labels"));
-        errors.addAll(ClaimRules.check(Json.at(template, "spec", "spec"), "spec.spec"));
+        errors.addAll(ObjectMetaValidation.labels(labels, "spec.metadata.labels"));
+        errors.addAll(ResourceClaimValidation.check(Json.at(template, "spec", "spec"), "spec.spec"));
         return errors.causes();
     }
 
     @Override
     public List<Cause> validateUpdate(ObjectNode template, ObjectNode old) {
         var errors = new FieldErrors();
-        if (!SameMeaning.of(template.path("spec"), old.path("spec"))) {
+        if (!SemanticEquality.of(template.path("spec"), old.path("spec"))) {
             errors.immutable("spec", template.path("spec"));
         }
         return errors.causes();

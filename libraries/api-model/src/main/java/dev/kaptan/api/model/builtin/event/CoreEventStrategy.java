@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.event;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -27,7 +27,7 @@ public final class CoreEventStrategy implements KindStrategy {
     /** Events of old clients are named after objects of any kind. */
     @Override
     public List<String> nameObjections(String name) {
-        return NameRules.pathSegment(name);
+        return NameValidation.pathSegment(name);
     }
 
     @Override

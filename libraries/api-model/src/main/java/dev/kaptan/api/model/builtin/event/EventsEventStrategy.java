@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.builtin.event;
 
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.StoredForm;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.kind.StorageConversion;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -17,8 +17,8 @@ public final class EventsEventStrategy implements KindStrategy {
     private static final int LONGEST_NAME = 128;
 
     @Override
-    public StoredForm storedForm() {
-        return new CoreEventForm();
+    public StorageConversion storedForm() {
+        return new EventConversion();
     }
 
     @Override
@@ -43,7 +43,7 @@ public final class EventsEventStrategy implements KindStrategy {
             }
         }
         String controller = event.path("reportingController").asString("");
-        errors.invalid("reportingController", controller, NameRules.qualifiedName(controller));
+        errors.invalid("reportingController", controller, NameValidation.qualifiedName(controller));
         String type = event.path("type").asString("");
         if (!List.of("Normal", "Warning").contains(type)) {
             errors.invalid("type", "", "has invalid value: " + type);

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.builtin.extension;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.kind.Lifecycle;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -26,8 +26,8 @@ public final class ApiServiceStrategy extends StatusStrategy {
     private static final List<String> STATUSES = List.of("True", "False", "Unknown");
 
     /** The condition of every APIService without a Service. */
-    public static final DefinitionCondition LOCAL =
-            new DefinitionCondition(
+    public static final CrdCondition LOCAL =
+            new CrdCondition(
                     "Available", true, "Local", "Local APIServices are always available");
 
     @Override
@@ -41,9 +41,9 @@ public final class ApiServiceStrategy extends StatusStrategy {
 
     @Override
     public void prepareForStatusUpdate(ObjectNode apiService, ObjectNode old) {
-        Lifecycle.keep(apiService, old, "spec");
+        StrategySteps.keep(apiService, old, "spec");
         for (String field : List.of("labels", "annotations", "finalizers", "ownerReferences")) {
-            Lifecycle.keepMetadata(apiService, old, field);
+            StrategySteps.keepMetadata(apiService, old, field);
         }
     }
 
@@ -55,7 +55,7 @@ public final class ApiServiceStrategy extends StatusStrategy {
     /** {@code v1.} is the name of the core group's. */
     @Override
     public List<String> nameObjections(String name) {
-        return NameRules.pathSegment(name);
+        return NameValidation.pathSegment(name);
     }
 
     @Override
@@ -76,9 +76,9 @@ public final class ApiServiceStrategy extends StatusStrategy {
             errors.required(
                     "spec.group", "only v1 may have an empty group and it better be legacy kube");
         } else if (!group.isEmpty()) {
-            errors.invalid("spec.group", group, NameRules.dnsSubdomain(group));
+            errors.invalid("spec.group", group, NameValidation.dnsSubdomain(group));
         }
-        errors.invalid("spec.version", version, NameRules.dns1035Label(version));
+        errors.invalid("spec.version", version, NameValidation.dns1035Label(version));
         priority(spec, "groupPriorityMinimum", MOST_IMPORTANT_GROUP, errors);
         priority(spec, "versionPriority", MOST_IMPORTANT_VERSION, errors);
         if (spec.path("service").isObject()) {

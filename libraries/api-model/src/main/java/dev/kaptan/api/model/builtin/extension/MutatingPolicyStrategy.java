@@ -17,8 +17,8 @@ public final class MutatingPolicyStrategy extends GenerationStrategy {
     public List<Cause> validateCreate(ObjectNode policy) {
         var errors = new FieldErrors();
         JsonNode spec = policy.path("spec");
-        PolicyRules.policy(spec, errors);
-        PolicyRules.mutable(spec.path("matchConstraints"), "spec.matchConstraints", errors);
+        AdmissionPolicyValidation.policy(spec, errors);
+        AdmissionPolicyValidation.mutable(spec.path("matchConstraints"), "spec.matchConstraints", errors);
         List<ObjectNode> mutations = Json.objectsAt(spec, "mutations");
         if (mutations.isEmpty()) {
             errors.required("spec.mutations", "mutations must contain at least one item");

@@ -25,9 +25,9 @@ public final class PolicyBindingStrategy extends GenerationStrategy {
     public List<Cause> validateCreate(ObjectNode binding) {
         var errors = new FieldErrors();
         JsonNode spec = binding.path("spec");
-        PolicyRules.binding(spec, errors);
+        AdmissionPolicyValidation.binding(spec, errors);
         if (mutating) {
-            PolicyRules.mutable(spec.path("matchResources"), "spec.matchResources", errors);
+            AdmissionPolicyValidation.mutable(spec.path("matchResources"), "spec.matchResources", errors);
         } else {
             actions(spec.path("validationActions"), errors);
         }

@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.extension;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -23,7 +23,7 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
     public List<Cause> validateCreate(ObjectNode policy) {
         var errors = new FieldErrors();
         JsonNode spec = policy.path("spec");
-        PolicyRules.policy(spec, errors);
+        AdmissionPolicyValidation.policy(spec, errors);
         List<ObjectNode> validations = Json.objectsAt(spec, "validations");
         List<ObjectNode> annotations = Json.objectsAt(spec, "auditAnnotations");
         if (validations.isEmpty() && annotations.isEmpty()) {
@@ -69,7 +69,7 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
             String path = "spec.auditAnnotations[" + i + "].key";
             String key = Json.text(annotations.get(i), "key");
             String whole = policy + "/" + key;
-            errors.invalid(path, whole, NameRules.qualifiedName(whole));
+            errors.invalid(path, whole, NameValidation.qualifiedName(whole));
             if (!seen.add(key)) {
                 errors.duplicate(path, key);
             }

@@ -2,8 +2,8 @@ package dev.kaptan.api.model.builtin.extension;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.GenerationStrategy;
-import dev.kaptan.api.model.meta.LabelSelectorRules;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.meta.LabelSelectorValidation;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -49,7 +49,7 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
         name(Json.text(webhook, "name"), path + "name", errors);
         List<ObjectNode> rules = Json.objectsAt(webhook, "rules");
         for (int i = 0; i < rules.size(); i++) {
-            WebhookRules.check(rules.get(i), path + "rules[" + i + "].", errors);
+            AdmissionRuleValidation.check(rules.get(i), path + "rules[" + i + "].", errors);
         }
         String sideEffects = Json.text(webhook, "sideEffects");
         if (sideEffects.isEmpty()) {
@@ -65,17 +65,17 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
                     "the timeout value must be between 1 and 30 seconds");
         }
         for (String selector : List.of("namespaceSelector", "objectSelector")) {
-            LabelSelectorRules.check(webhook.path(selector), path + selector, errors);
+            LabelSelectorValidation.check(webhook.path(selector), path + selector, errors);
         }
-        WebhookClientRules.check(webhook.path("clientConfig"), path + "clientConfig", errors);
-        WebhookRules.conditions(
+        WebhookClientConfigValidation.check(webhook.path("clientConfig"), path + "clientConfig", errors);
+        AdmissionRuleValidation.conditions(
                 Json.objectsAt(webhook, "matchConditions"), path + "matchConditions", errors);
         reviews(webhook.path("admissionReviewVersions"), path + "admissionReviewVersions", errors);
     }
 
     /** Upstream's {@code IsFullyQualifiedName}. */
     private static void name(String name, String path, FieldErrors errors) {
-        List<String> wrong = NameRules.dnsSubdomain(name);
+        List<String> wrong = NameValidation.dnsSubdomain(name);
         if (name.isEmpty()) {
             errors.required(path);
         } else if (!wrong.isEmpty()) {
@@ -100,7 +100,7 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
             if (!seen.add(version)) {
                 errors.invalid(place, version, "duplicate version");
             } else {
-                errors.invalid(place, version, NameRules.dns1035Label(version));
+                errors.invalid(place, version, NameValidation.dns1035Label(version));
             }
         }
         if (seen.stream().noneMatch(REVIEWS::contains)) {

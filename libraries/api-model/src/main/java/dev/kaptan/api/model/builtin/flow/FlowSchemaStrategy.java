@@ -29,7 +29,7 @@ public final class FlowSchemaStrategy extends SpecStatusStrategy {
         }
         List<ObjectNode> rules = Json.objectsAt(spec, "rules");
         for (int i = 0; i < rules.size(); i++) {
-            FlowRules.check(rules.get(i), "spec.rules[" + i + "]", errors);
+            FlowSchemaRuleValidation.check(rules.get(i), "spec.rules[" + i + "]", errors);
         }
         return errors.causes();
     }

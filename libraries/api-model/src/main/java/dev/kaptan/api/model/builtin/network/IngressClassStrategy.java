@@ -2,9 +2,9 @@ package dev.kaptan.api.model.builtin.network;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.GenerationStrategy;
-import dev.kaptan.api.model.meta.ReferenceRules;
-import dev.kaptan.api.model.names.DomainRules;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.meta.ObjectReferenceValidation;
+import dev.kaptan.api.model.names.DomainNameValidation;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -23,7 +23,7 @@ public final class IngressClassStrategy extends GenerationStrategy {
     public List<Cause> validateCreate(ObjectNode ingressClass) {
         var errors = new FieldErrors();
         String controller = Json.text(ingressClass, "spec", "controller");
-        errors.name(CONTROLLER, controller, DomainRules::prefixedPath);
+        errors.name(CONTROLLER, controller, DomainNameValidation::prefixedPath);
         if (controller.length() > LONGEST_CONTROLLER) {
             errors.tooLong(CONTROLLER, LONGEST_CONTROLLER);
         }
@@ -35,11 +35,11 @@ public final class IngressClassStrategy extends GenerationStrategy {
     }
 
     private static void parameters(JsonNode parameters, FieldErrors errors) {
-        ReferenceRules.typed(parameters, "spec.parameters", errors);
+        ObjectReferenceValidation.typed(parameters, "spec.parameters", errors);
         boolean namespaced = parameters.path("scope").asString("").equals("Namespace");
         String namespace = parameters.path("namespace").asString("");
         if (namespaced && parameters.has("namespace")) {
-            errors.invalid("spec.parameters.namespace", namespace, NameRules.dnsLabel(namespace));
+            errors.invalid("spec.parameters.namespace", namespace, NameValidation.dnsLabel(namespace));
         } else if (namespaced) {
             errors.required(
                     "spec.parameters.namespace", "`parameters.scope` is set to 'Namespace'");

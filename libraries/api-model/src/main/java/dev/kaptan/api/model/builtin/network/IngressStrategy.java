@@ -2,9 +2,9 @@ package dev.kaptan.api.model.builtin.network;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
-import dev.kaptan.api.model.meta.ReferenceRules;
-import dev.kaptan.api.model.names.DomainRules;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.meta.ObjectReferenceValidation;
+import dev.kaptan.api.model.names.DomainNameValidation;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -46,7 +46,7 @@ public final class IngressStrategy extends SpecStatusStrategy {
         }
         if (spec.has("ingressClassName")) {
             String name = spec.path("ingressClassName").asString("");
-            errors.invalid("spec.ingressClassName", name, NameRules.dnsSubdomain(name));
+            errors.invalid("spec.ingressClassName", name, NameValidation.dnsSubdomain(name));
         }
         return errors.causes();
     }
@@ -60,18 +60,18 @@ public final class IngressStrategy extends SpecStatusStrategy {
         JsonNode hosts = tls.path("hosts");
         for (int i = 0; i < hosts.size(); i++) {
             String host = hosts.get(i).asString("");
-            errors.invalid(path + ".hosts[" + i + "]", host, DomainRules.host(host));
+            errors.invalid(path + ".hosts[" + i + "]", host, DomainNameValidation.host(host));
         }
         String secret = tls.path("secretName").asString("");
         if (!secret.isEmpty()) {
-            errors.invalid(path + ".secretName", secret, NameRules.dnsSubdomain(secret));
+            errors.invalid(path + ".secretName", secret, NameValidation.dnsSubdomain(secret));
         }
     }
 
     private static void rule(ObjectNode rule, String path, FieldErrors errors) {
         String host = rule.path("host").asString("");
         if (!host.isEmpty()) {
-            errors.invalid(path + ".host", host, DomainRules.host(host));
+            errors.invalid(path + ".host", host, DomainNameValidation.host(host));
         }
         if (!rule.has("http")) {
             return;
@@ -118,12 +118,12 @@ public final class IngressStrategy extends SpecStatusStrategy {
             return;
         }
         if (backend.has("resource")) {
-            ReferenceRules.typed(backend.path("resource"), path + ".resource", errors);
+            ObjectReferenceValidation.typed(backend.path("resource"), path + ".resource", errors);
             return;
         }
         JsonNode service = backend.path("service");
         String name = service.path("name").asString("");
-        errors.name(path + ".service.name", name, NameRules::dns1035Label);
+        errors.name(path + ".service.name", name, NameValidation::dns1035Label);
         port(service.path("port"), path, errors);
     }
 
@@ -139,10 +139,10 @@ public final class IngressStrategy extends SpecStatusStrategy {
         } else if (number != 0 && !name.isEmpty()) {
             errors.invalid(path, "", "cannot set both port name & port number");
         } else if (name.isEmpty()) {
-            NameRules.portNumber(number)
+            NameValidation.portNumber(number)
                     .forEach(text -> errors.invalid(place + ".number", number, text));
         } else {
-            errors.invalid(place + ".name", name, NameRules.portName(name));
+            errors.invalid(place + ".name", name, NameValidation.portName(name));
         }
     }
 }

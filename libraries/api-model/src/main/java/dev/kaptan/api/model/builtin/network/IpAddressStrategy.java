@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.builtin.network;
 
-import dev.kaptan.api.model.builtin.service.IpAddress;
+import dev.kaptan.api.model.builtin.service.IpLiterals;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -19,7 +19,7 @@ public final class IpAddressStrategy implements KindStrategy {
 
     @Override
     public List<String> nameObjections(String name) {
-        return IpAddress.valid(name) ? List.of() : List.of(IpAddress.OBJECTION);
+        return IpLiterals.valid(name) ? List.of() : List.of(IpLiterals.OBJECTION);
     }
 
     @Override
@@ -35,7 +35,7 @@ public final class IpAddressStrategy implements KindStrategy {
     public List<Cause> validateUpdate(ObjectNode address, ObjectNode old) {
         var errors = new FieldErrors();
         JsonNode parent = Json.at(address, "spec", "parentRef");
-        if (!SameMeaning.of(parent, Json.at(old, "spec", "parentRef"))) {
+        if (!SemanticEquality.of(parent, Json.at(old, "spec", "parentRef"))) {
             errors.immutable(PARENT, parent);
         }
         return errors.causes();

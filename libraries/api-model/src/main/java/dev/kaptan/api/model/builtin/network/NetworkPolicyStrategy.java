@@ -3,8 +3,8 @@ package dev.kaptan.api.model.builtin.network;
 import dev.kaptan.api.model.builtin.service.Cidr;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.GenerationStrategy;
-import dev.kaptan.api.model.meta.LabelSelectorRules;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.meta.LabelSelectorValidation;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -38,7 +38,7 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
     public List<Cause> validateCreate(ObjectNode policy) {
         var errors = new FieldErrors();
         JsonNode spec = policy.path("spec");
-        LabelSelectorRules.check(spec.path("podSelector"), "spec.podSelector", errors);
+        LabelSelectorValidation.check(spec.path("podSelector"), "spec.podSelector", errors);
         rules(spec, "ingress", "from", errors);
         rules(spec, "egress", "to", errors);
         JsonNode types = spec.path("policyTypes");
@@ -78,16 +78,16 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
     private static void port(ObjectNode rule, String path, FieldErrors errors) {
         JsonNode port = rule.path("port");
         if (port.isNumber()) {
-            NameRules.portNumber(port.asLong())
+            NameValidation.portNumber(port.asLong())
                     .forEach(text -> errors.invalid(path + ".port", port.asLong(), text));
         } else if (port.isString()) {
-            errors.invalid(path + ".port", port.asString(), NameRules.portName(port.asString()));
+            errors.invalid(path + ".port", port.asString(), NameValidation.portName(port.asString()));
         }
         if (!rule.has("endPort")) {
             return;
         }
         long end = rule.path("endPort").asLong(0);
-        NameRules.portNumber(end).forEach(text -> errors.invalid(path + ".endPort", end, text));
+        NameValidation.portNumber(end).forEach(text -> errors.invalid(path + ".endPort", end, text));
         if (!port.isNumber()) {
             errors.invalid(
                     path + ".endPort",
@@ -131,7 +131,7 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
             errors.required(path, "must specify a peer");
         }
         for (String selector : List.of("podSelector", "namespaceSelector")) {
-            LabelSelectorRules.check(peer.path(selector), path + "." + selector, errors);
+            LabelSelectorValidation.check(peer.path(selector), path + "." + selector, errors);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.network;
 
 import dev.kaptan.api.model.builtin.service.Cidr;
-import dev.kaptan.api.model.builtin.service.IpAddress;
+import dev.kaptan.api.model.builtin.service.IpLiterals;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
@@ -52,10 +52,10 @@ public final class ServiceCidrStrategy extends SpecStatusStrategy {
         int slash = cidr.indexOf('/');
         String address = slash < 0 ? "" : cidr.substring(0, slash);
         String length = cidr.substring(slash + 1);
-        if (!IpAddress.valid(address) || !length.matches("0|[1-9][0-9]{0,2}")) {
+        if (!IpLiterals.valid(address) || !length.matches("0|[1-9][0-9]{0,2}")) {
             return Cidr.OBJECTION;
         }
-        byte[] bytes = IpAddress.parse(address).getAddress();
+        byte[] bytes = IpLiterals.parse(address).getAddress();
         int prefix = Integer.parseInt(length);
         if (prefix > bytes.length * Byte.SIZE) {
             return Cidr.OBJECTION;

@@ -2,8 +2,8 @@ package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.Lifecycle;
-import dev.kaptan.api.model.kind.PartStrategy;
+import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public final class PodStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode pod) {
-        Lifecycle.firstGeneration(pod);
+        StrategySteps.firstGeneration(pod);
         ObjectNode status = pod.putObject("status");
         status.put("phase", "Pending").put("qosClass", QosClass.of(pod).text());
         if (!Json.at(pod, "spec", "schedulingGates").isEmpty()) {
@@ -39,15 +39,15 @@ public final class PodStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode pod, ObjectNode old) {
-        Lifecycle.keep(pod, old, "status");
-        Lifecycle.countGeneration(pod, old);
+        StrategySteps.keep(pod, old, "status");
+        StrategySteps.countGeneration(pod, old);
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode pod, ObjectNode old) {
-        Lifecycle.keep(pod, old, "spec");
-        Lifecycle.keepMetadata(pod, old, "ownerReferences");
-        Lifecycle.keepMetadata(pod, old, "generation");
+        StrategySteps.keep(pod, old, "spec");
+        StrategySteps.keepMetadata(pod, old, "ownerReferences");
+        StrategySteps.keepMetadata(pod, old, "generation");
         ObjectNode status = Json.ensureObject(pod, "status");
         if (!status.has("qosClass") && Json.at(old, "status").has("qosClass")) {
             status.set("qosClass", Json.at(old, "status", "qosClass"));
@@ -55,23 +55,23 @@ public final class PodStrategy implements KindStrategy {
     }
 
     @Override
-    public @Nullable PartStrategy part(String subresource) {
-        return PodParts.of(subresource);
+    public @Nullable SubresourceStrategy part(String subresource) {
+        return PodSubresourceStrategies.of(subresource);
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode pod) {
-        return PodRules.validateCreate(pod);
+        return PodCreateValidation.validateCreate(pod);
     }
 
     @Override
     public List<Cause> validateUpdate(ObjectNode pod, ObjectNode old) {
-        return PodUpdateRules.validate(pod, old);
+        return PodUpdateValidation.validate(pod, old);
     }
 
     @Override
     public List<Cause> validateStatusUpdate(ObjectNode pod, ObjectNode old) {
-        return PodUpdateRules.validateStatus(pod, old);
+        return PodUpdateValidation.validateStatus(pod, old);
     }
 
     /** Of creations only, as upstream: updates of pods are frequent and seldom made by people. */

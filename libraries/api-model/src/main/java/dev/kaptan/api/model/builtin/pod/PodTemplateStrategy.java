@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.Lifecycle;
+import dev.kaptan.api.model.kind.StrategySteps;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -21,18 +21,18 @@ public final class PodTemplateStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        Lifecycle.firstGeneration(object);
+        StrategySteps.firstGeneration(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        Lifecycle.countGeneration(object, old);
+        StrategySteps.countGeneration(object, old);
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode object) {
         var errors = new FieldErrors();
-        TemplateRules.validate(object.path("template"), "template", errors);
+        PodTemplateValidation.validate(object.path("template"), "template", errors);
         return errors.causes();
     }
 

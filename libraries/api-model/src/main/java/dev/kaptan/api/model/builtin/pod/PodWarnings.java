@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.quantity.Quantity;
 
 import tools.jackson.databind.JsonNode;
@@ -44,7 +44,7 @@ public final class PodWarnings {
     /** A name of a workload that is no DNS label makes pods with surprising host names. */
     public static List<String> ofName(ObjectNode object) {
         String name = Json.text(object, "metadata", "name");
-        List<String> objections = NameRules.dnsLabel(name);
+        List<String> objections = NameValidation.dnsLabel(name);
         return name.isEmpty() || objections.isEmpty()
                 ? List.of()
                 : List.of(

@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.policy;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -74,7 +74,7 @@ public final class LimitRangeStrategy implements KindStrategy {
     }
 
     private static void type(String type, String path, FieldErrors errors) {
-        List<String> wrong = NameRules.qualifiedName(type);
+        List<String> wrong = NameValidation.qualifiedName(type);
         errors.invalid(path, type, wrong);
         if (wrong.isEmpty() && !type.contains("/") && !TYPES.contains(type)) {
             errors.invalid(path, type, "must be a standard limit type or fully qualified");

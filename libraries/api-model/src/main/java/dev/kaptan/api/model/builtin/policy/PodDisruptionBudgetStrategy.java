@@ -2,8 +2,8 @@ package dev.kaptan.api.model.builtin.policy;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
-import dev.kaptan.api.model.meta.LabelSelectorRules;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.meta.LabelSelectorValidation;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -27,7 +27,7 @@ public final class PodDisruptionBudgetStrategy extends SpecStatusStrategy {
     /** Upstream asks for no more than a name that fits into a path. */
     @Override
     public List<String> nameObjections(String name) {
-        return NameRules.pathSegment(name);
+        return NameValidation.pathSegment(name);
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class PodDisruptionBudgetStrategy extends SpecStatusStrategy {
         for (String field : List.of("minAvailable", "maxUnavailable")) {
             amount(spec.path(field), "spec." + field, errors);
         }
-        LabelSelectorRules.check(spec.path("selector"), "spec.selector", errors);
+        LabelSelectorValidation.check(spec.path("selector"), "spec.selector", errors);
         return errors.causes();
     }
 

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.builtin.policy;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -34,7 +34,7 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
         var errors = new FieldErrors();
         for (var hard : Json.at(quota, "spec", "hard").properties()) {
             String path = "spec.hard[" + hard.getKey() + "]";
-            errors.invalid(path, hard.getKey(), NameRules.qualifiedName(hard.getKey()));
+            errors.invalid(path, hard.getKey(), NameValidation.qualifiedName(hard.getKey()));
             if (Quantity.parse(hard.getValue().asString()).signum() < 0) {
                 errors.invalid(
                         path, hard.getValue().asString(), "must be greater than or equal to 0");
@@ -89,7 +89,7 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(quota));
         JsonNode scopes = Json.at(quota, "spec", "scopes");
-        if (!SameMeaning.of(scopes, Json.at(old, "spec", "scopes"))) {
+        if (!SemanticEquality.of(scopes, Json.at(old, "spec", "scopes"))) {
             errors.immutable("spec.scopes", scopes.isMissingNode() ? "null" : scopes);
         }
         return errors.causes();

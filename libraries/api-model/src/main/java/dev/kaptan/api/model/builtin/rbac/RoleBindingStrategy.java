@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.builtin.rbac;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -34,7 +34,7 @@ public record RoleBindingStrategy(boolean namespaced) implements KindStrategy {
 
     @Override
     public List<String> nameObjections(String name) {
-        return NameRules.pathSegment(name);
+        return NameValidation.pathSegment(name);
     }
 
     @Override
@@ -64,7 +64,7 @@ public record RoleBindingStrategy(boolean namespaced) implements KindStrategy {
             errors.notSupported("roleRef.kind", kind, kinds);
         }
         String name = role.path("name").asString("");
-        errors.name("roleRef.name", name, NameRules::pathSegment);
+        errors.name("roleRef.name", name, NameValidation::pathSegment);
     }
 
     private void subject(ObjectNode subject, String path, FieldErrors errors) {
@@ -74,7 +74,7 @@ public record RoleBindingStrategy(boolean namespaced) implements KindStrategy {
         if (name.isEmpty()) {
             errors.required(path + ".name");
         } else if (kind.equals("ServiceAccount")) {
-            errors.invalid(path + ".name", name, NameRules.dnsSubdomain(name));
+            errors.invalid(path + ".name", name, NameValidation.dnsSubdomain(name));
         }
         switch (kind) {
             case "ServiceAccount" -> {
@@ -100,7 +100,7 @@ public record RoleBindingStrategy(boolean namespaced) implements KindStrategy {
     public List<Cause> validateUpdate(ObjectNode binding, ObjectNode old) {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(binding));
-        if (!SameMeaning.of(binding.path("roleRef"), old.path("roleRef"))) {
+        if (!SemanticEquality.of(binding.path("roleRef"), old.path("roleRef"))) {
             errors.invalidValue("roleRef", binding.path("roleRef"), "cannot change roleRef");
         }
         return errors.causes();

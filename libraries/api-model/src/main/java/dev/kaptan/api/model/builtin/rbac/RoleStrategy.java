@@ -2,8 +2,8 @@ package dev.kaptan.api.model.builtin.rbac;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.meta.LabelSelectorRules;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.meta.LabelSelectorValidation;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -21,7 +21,7 @@ public record RoleStrategy(boolean namespaced) implements KindStrategy {
 
     @Override
     public List<String> nameObjections(String name) {
-        return NameRules.pathSegment(name);
+        return NameValidation.pathSegment(name);
     }
 
     @Override
@@ -49,7 +49,7 @@ public record RoleStrategy(boolean namespaced) implements KindStrategy {
                     "at least one clusterRoleSelector required if aggregationRule is non-nil");
         }
         for (int i = 0; i < selectors.size(); i++) {
-            LabelSelectorRules.check(selectors.get(i), path + "[" + i + "]", errors);
+            LabelSelectorValidation.check(selectors.get(i), path + "[" + i + "]", errors);
         }
     }
 

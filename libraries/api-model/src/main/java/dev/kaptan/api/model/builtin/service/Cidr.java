@@ -26,11 +26,11 @@ public record Cidr(int bits, int prefix, BigInteger start) {
         String address =
                 stated.contains(":") ? stated : stated.replaceAll("(^|\\.)0+(?=[0-9])", "$1");
         int prefix = Integer.parseInt(text.substring(slash + 1));
-        int bits = IpAddress.v4(address) ? 32 : 128;
-        if (!IpAddress.valid(address) || prefix > bits) {
+        int bits = IpLiterals.v4(address) ? 32 : 128;
+        if (!IpLiterals.valid(address) || prefix > bits) {
             return null;
         }
-        var number = new BigInteger(1, IpAddress.parse(address).getAddress());
+        var number = new BigInteger(1, IpLiterals.parse(address).getAddress());
         return new Cidr(bits, prefix, number.shiftRight(bits - prefix));
     }
 
@@ -40,7 +40,7 @@ public record Cidr(int bits, int prefix, BigInteger start) {
      * @throws IllegalArgumentException where the text is no address
      */
     public boolean contains(String ip) {
-        byte[] address = IpAddress.parse(ip).getAddress();
+        byte[] address = IpLiterals.parse(ip).getAddress();
         return address.length * Byte.SIZE == bits
                 && new BigInteger(1, address).shiftRight(bits - prefix).equals(start);
     }

@@ -2,8 +2,8 @@ package dev.kaptan.api.model.builtin.service;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.Lifecycle;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -21,12 +21,12 @@ public final class EndpointSliceStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode slice) {
-        Lifecycle.firstGeneration(slice);
+        StrategySteps.firstGeneration(slice);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode slice, ObjectNode old) {
-        Lifecycle.countGeneration(slice, old);
+        StrategySteps.countGeneration(slice, old);
     }
 
     @Override
@@ -40,7 +40,7 @@ public final class EndpointSliceStrategy implements KindStrategy {
         if (endpoints.size() > MOST_ENDPOINTS) {
             errors.invalid("endpoints", endpoints.size(), "must have at most 1000 items");
         }
-        boolean ofServers = OwnEndpoints.are(slice);
+        boolean ofServers = ApiServerEndpoints.are(slice);
         for (int i = 0; i < endpoints.size(); i++) {
             String path = "endpoints[" + i + "].addresses";
             JsonNode addresses = endpoints.get(i).path("addresses");
@@ -58,7 +58,7 @@ public final class EndpointSliceStrategy implements KindStrategy {
                 errors.duplicate("ports[" + i + "].name", name);
             }
             if (!name.isEmpty()) {
-                errors.invalid("ports[" + i + "].name", name, NameRules.dnsLabel(name));
+                errors.invalid("ports[" + i + "].name", name, NameValidation.dnsLabel(name));
             }
         }
         return errors.causes();
@@ -86,16 +86,16 @@ public final class EndpointSliceStrategy implements KindStrategy {
             String address = addresses.get(i).asString("");
             boolean fits =
                     switch (type) {
-                        case "IPv4" -> IpAddress.v4(address);
-                        case "IPv6" -> IpAddress.v6(address);
-                        default -> NameRules.dnsSubdomain(address).isEmpty();
+                        case "IPv4" -> IpLiterals.v4(address);
+                        case "IPv6" -> IpLiterals.v6(address);
+                        default -> NameValidation.dnsSubdomain(address).isEmpty();
                     };
             if (!fits) {
                 errors.invalid(
                         path + "[" + i + "]",
                         address,
                         type.equals("FQDN")
-                                ? NameRules.dnsSubdomain(address)
+                                ? NameValidation.dnsSubdomain(address)
                                 : List.of("must be a valid " + type + " address"));
             }
         }
@@ -104,8 +104,8 @@ public final class EndpointSliceStrategy implements KindStrategy {
     private static void ordinary(JsonNode addresses, String path, FieldErrors errors) {
         for (int i = 0; i < addresses.size(); i++) {
             String address = addresses.get(i).asString("");
-            if (IpAddress.valid(address)) {
-                errors.invalid(path + "[" + i + "]", address, IpAddress.specialObjections(address));
+            if (IpLiterals.valid(address)) {
+                errors.invalid(path + "[" + i + "]", address, IpLiterals.specialObjections(address));
             }
         }
     }

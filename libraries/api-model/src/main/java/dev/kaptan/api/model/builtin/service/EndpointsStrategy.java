@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.service;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -26,7 +26,7 @@ public final class EndpointsStrategy implements KindStrategy {
     @Override
     public List<Cause> validateCreate(ObjectNode endpoints) {
         var errors = new FieldErrors();
-        boolean ofServers = OwnEndpoints.are(endpoints);
+        boolean ofServers = ApiServerEndpoints.are(endpoints);
         List<ObjectNode> subsets = Json.objectsAt(endpoints, "subsets");
         for (int i = 0; i < subsets.size(); i++) {
             subset(subsets.get(i), "subsets[" + i + "]", ofServers, errors);
@@ -44,10 +44,10 @@ public final class EndpointsStrategy implements KindStrategy {
             for (int i = 0; i < addresses.size(); i++) {
                 String ip = addresses.get(i).path("ip").asString("");
                 String place = path + "." + list + "[" + i + "].ip";
-                if (!IpAddress.valid(ip)) {
-                    errors.invalid(place, ip, IpAddress.OBJECTION);
+                if (!IpLiterals.valid(ip)) {
+                    errors.invalid(place, ip, IpLiterals.OBJECTION);
                 } else if (!ofServers) {
-                    errors.invalid(place, ip, IpAddress.specialObjections(ip));
+                    errors.invalid(place, ip, IpLiterals.specialObjections(ip));
                 }
             }
         }
@@ -62,10 +62,10 @@ public final class EndpointsStrategy implements KindStrategy {
         if (named && name.isEmpty()) {
             errors.required(path + ".name");
         } else if (!name.isEmpty()) {
-            errors.invalid(path + ".name", name, NameRules.dnsLabel(name));
+            errors.invalid(path + ".name", name, NameValidation.dnsLabel(name));
         }
         long number = port.path("port").asLong(0);
-        NameRules.portNumber(number).forEach(text -> errors.invalid(path + ".port", number, text));
+        NameValidation.portNumber(number).forEach(text -> errors.invalid(path + ".port", number, text));
     }
 
     @Override

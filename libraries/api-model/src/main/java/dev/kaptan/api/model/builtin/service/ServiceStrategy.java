@@ -2,8 +2,8 @@ package dev.kaptan.api.model.builtin.service;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.Lifecycle;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import tools.jackson.databind.JsonNode;
@@ -31,7 +31,7 @@ public final class ServiceStrategy implements KindStrategy {
             }
         }
         trafficPolicies(spec);
-        BalancerStatus.applyDefaults(service);
+        ServiceLoadBalancerStatus.applyDefaults(service);
     }
 
     private static void targetPort(ObjectNode port) {
@@ -68,12 +68,12 @@ public final class ServiceStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode service, ObjectNode old) {
-        Lifecycle.keep(service, old, "status");
+        StrategySteps.keep(service, old, "status");
         ObjectNode before = Json.objectAt(old, "spec");
         if (service.get("spec") instanceof ObjectNode spec && before != null) {
-            Allocated.carryOver(spec, before.deepCopy());
-            TypeChange.dropFields(spec, before);
-            if (!TypeChange.isBalanced(spec)
+            AllocatedServiceFields.carryOver(spec, before.deepCopy());
+            ServiceTypeChange.dropFields(spec, before);
+            if (!ServiceTypeChange.isBalanced(spec)
                     && service.get("status") instanceof ObjectNode status) {
                 status.putObject("loadBalancer");
             }
@@ -82,27 +82,27 @@ public final class ServiceStrategy implements KindStrategy {
 
     @Override
     public void prepareForStatusUpdate(ObjectNode service, ObjectNode old) {
-        Lifecycle.keep(service, old, "spec");
+        StrategySteps.keep(service, old, "spec");
     }
 
     @Override
     public List<String> nameObjections(String name) {
-        return NameRules.dns1035Label(name);
+        return NameValidation.dns1035Label(name);
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode service) {
-        return ServiceRules.validate(service);
+        return ServiceValidation.validate(service);
     }
 
     @Override
     public List<Cause> validateUpdate(ObjectNode service, ObjectNode old) {
-        return ServiceRules.validateUpdate(service, old);
+        return ServiceValidation.validateUpdate(service, old);
     }
 
     @Override
     public List<Cause> validateStatusUpdate(ObjectNode service, ObjectNode old) {
-        return BalancerStatus.validate(service);
+        return ServiceLoadBalancerStatus.validate(service);
     }
 
     @Override

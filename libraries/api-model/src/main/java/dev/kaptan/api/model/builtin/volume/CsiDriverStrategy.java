@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.volume;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.GenerationStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -62,7 +62,7 @@ public final class CsiDriverStrategy extends GenerationStrategy {
         errors.addAll(validateCreate(driver));
         for (String field : List.of("attachRequired", "volumeLifecycleModes")) {
             JsonNode value = Json.at(driver, "spec", field);
-            if (!SameMeaning.of(value, Json.at(old, "spec", field))) {
+            if (!SemanticEquality.of(value, Json.at(old, "spec", field))) {
                 errors.immutable("spec." + field, value);
             }
         }

@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.builtin.volume;
 
-import dev.kaptan.api.model.builtin.claim.VolumeClaimRules;
+import dev.kaptan.api.model.builtin.claim.PersistentVolumeClaimValidation;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.status.FieldErrors;
@@ -21,8 +21,8 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         super.prepareForCreate(claim);
         Json.ensureObject(claim, "status").put("phase", "Pending");
         if (claim.get("spec") instanceof ObjectNode spec) {
-            DataSources.dropUnknown(spec);
-            DataSources.align(spec);
+            ClaimDataSources.dropUnknown(spec);
+            ClaimDataSources.align(spec);
         }
     }
 
@@ -32,9 +32,9 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         if (claim.get("spec") instanceof ObjectNode spec) {
             JsonNode before = old.path("spec");
             if (!before.has("dataSource") && !before.has("dataSourceRef")) {
-                DataSources.dropUnknown(spec); // the manifest of a creation may come again
+                ClaimDataSources.dropUnknown(spec); // the manifest of a creation may come again
             }
-            DataSources.align(spec);
+            ClaimDataSources.align(spec);
         }
     }
 
@@ -42,8 +42,8 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
     public List<Cause> validateCreate(ObjectNode claim) {
         var errors = new FieldErrors();
         JsonNode spec = claim.path("spec");
-        VolumeClaimRules.spec(spec, "spec", errors);
-        DataSources.check(spec, errors);
+        PersistentVolumeClaimValidation.spec(spec, "spec", errors);
+        ClaimDataSources.check(spec, errors);
         return errors.causes();
     }
 
@@ -56,7 +56,7 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(claim));
         boolean bound = Json.text(old, "status", "phase").equals("Bound");
-        if (!SameMeaning.of(fixed(claim, old, bound), fixed(old, old, bound))) {
+        if (!SemanticEquality.of(fixed(claim, old, bound), fixed(old, old, bound))) {
             errors.forbidden(
                     "spec",
                     "spec is immutable after creation except resources.requests and"
@@ -78,7 +78,7 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         ObjectNode spec = Json.object();
         if (claim.get("spec") instanceof ObjectNode all) {
             spec.setAll(all.deepCopy());
-            DataSources.align(spec);
+            ClaimDataSources.align(spec);
         }
         if (Json.text(old, "spec", "volumeName").isEmpty()) {
             spec.remove("volumeName");

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.builtin.volume;
 
-import dev.kaptan.api.model.builtin.claim.VolumeClaimRules;
-import dev.kaptan.api.model.builtin.pod.NodeSelectorRules;
+import dev.kaptan.api.model.builtin.claim.PersistentVolumeClaimValidation;
+import dev.kaptan.api.model.builtin.pod.NodeSelectorValidation;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -39,7 +39,7 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
     public List<Cause> validateCreate(ObjectNode volume) {
         var errors = new FieldErrors();
         JsonNode spec = volume.path("spec");
-        VolumeClaimRules.accessModes(spec.path("accessModes"), "spec.accessModes", errors);
+        PersistentVolumeClaimValidation.accessModes(spec.path("accessModes"), "spec.accessModes", errors);
         capacity(spec.path("capacity"), errors);
         int sources = source(spec).size();
         if (sources == 0) {
@@ -63,7 +63,7 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
             errors.required("spec.capacity");
         }
         if (capacity.has("storage") && capacity.size() == 1) {
-            VolumeClaimRules.size(capacity.path("storage"), "spec.capacity[storage]", errors);
+            PersistentVolumeClaimValidation.size(capacity.path("storage"), "spec.capacity[storage]", errors);
         } else {
             errors.notSupportedValue(
                     "spec.capacity",
@@ -74,7 +74,7 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
 
     private static void nodes(JsonNode spec, FieldErrors errors) {
         if (spec.has("nodeAffinity")) {
-            NodeSelectorRules.required(
+            NodeSelectorValidation.required(
                     Json.at(spec, "nodeAffinity", "required"),
                     "spec.nodeAffinity.required",
                     errors);
@@ -110,7 +110,7 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(volume));
         JsonNode before = old.path("spec");
-        if (!SameMeaning.of(source(volume.path("spec")), source(before))) {
+        if (!SemanticEquality.of(source(volume.path("spec")), source(before))) {
             errors.forbidden(
                     "spec.persistentvolumesource",
                     "spec.persistentvolumesource is immutable after creation");

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.volume;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.kind.ImmutableFields;
+import dev.kaptan.api.model.kind.ImmutableFieldsStrategy;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -19,7 +19,7 @@ import java.util.Set;
 public final class StorageClassStrategy implements KindStrategy {
 
     private static final KindStrategy FIXED =
-            new ImmutableFields(
+            new ImmutableFieldsStrategy(
                     List.of("provisioner", "parameters", "reclaimPolicy", "volumeBindingMode"));
 
     @Override

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.builtin.volume;
 
-import dev.kaptan.api.model.builtin.claim.VolumeClaimRules;
+import dev.kaptan.api.model.builtin.claim.PersistentVolumeClaimValidation;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -49,11 +49,11 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
         if (name.isEmpty()) {
             errors.required(path, "must specify non empty persistentVolumeName");
         }
-        errors.invalid(path, name, NameRules.dnsSubdomain(name));
+        errors.invalid(path, name, NameValidation.dnsSubdomain(name));
     }
 
     private static void inline(JsonNode volume, String path, FieldErrors errors) {
-        VolumeClaimRules.accessModes(volume.path("accessModes"), path + ".accessModes", errors);
+        PersistentVolumeClaimValidation.accessModes(volume.path("accessModes"), path + ".accessModes", errors);
         if (!volume.has("csi")) {
             errors.required(path + ".csi", "has to be specified in the context of inline volumes");
         }
@@ -65,7 +65,7 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode attachment, ObjectNode old) {
         var errors = new FieldErrors();
-        if (!SameMeaning.of(attachment.path("spec"), old.path("spec"))) {
+        if (!SemanticEquality.of(attachment.path("spec"), old.path("spec"))) {
             errors.immutable("spec", attachment.path("spec"));
         }
         return errors.causes();

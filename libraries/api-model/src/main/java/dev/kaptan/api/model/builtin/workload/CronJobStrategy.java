@@ -62,7 +62,7 @@ public final class CronJobStrategy extends SpecStatusStrategy {
         if (job.path("manualSelector").asBoolean(false)) {
             errors.notSupported(JOB + ".manualSelector", "true", List.of("nil", "false"));
         }
-        JobSpecRules.validate(job, JOB, errors);
+        JobSpecValidation.validate(job, JOB, errors);
     }
 
     private static void schedule(JsonNode spec, FieldErrors errors) {
@@ -71,7 +71,7 @@ public final class CronJobStrategy extends SpecStatusStrategy {
             errors.required("spec.schedule");
             return;
         }
-        String objection = CronSyntax.objection(schedule);
+        String objection = CronScheduleValidation.objection(schedule);
         if (!objection.isEmpty()) {
             errors.invalid("spec.schedule", schedule, objection);
         }

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /** DaemonSets, as upstream's registry/apps/daemonset treats them. */
-public final class DaemonSetStrategy extends TemplateOwnerStrategy {
+public final class DaemonSetStrategy extends WorkloadStrategy {
 
     private static final String ROLLING = "spec.updateStrategy.rollingUpdate";
 

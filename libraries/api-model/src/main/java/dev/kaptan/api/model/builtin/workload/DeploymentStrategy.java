@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Deployments, as upstream's registry/apps/deployment treats them. */
-public final class DeploymentStrategy extends TemplateOwnerStrategy {
+public final class DeploymentStrategy extends WorkloadStrategy {
 
     private static final String STRATEGY = "spec.strategy";
 

@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
-import dev.kaptan.api.model.meta.LabelSelectorRules;
+import dev.kaptan.api.model.json.SemanticEquality;
+import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.api.model.status.FieldErrors;
 
@@ -48,7 +48,7 @@ final class JobSelector {
         JsonNode before = labels(old);
         if (manual(job) != manual(old)
                 || !selector(job).equals(selector(old))
-                || !SameMeaning.of(labels(job), before)) {
+                || !SemanticEquality.of(labels(job), before)) {
             validate(job, before.has(UID) && before.has(NAME), errors);
         }
     }
@@ -59,7 +59,7 @@ final class JobSelector {
         } else if (!manual(job)) {
             isGenerated(job, withPrefixed, errors);
         }
-        SelectorRules.selectsTemplate(job.path("spec"), errors);
+        WorkloadSelectorValidation.selectsTemplate(job.path("spec"), errors);
     }
 
     private static void isGenerated(ObjectNode job, boolean withPrefixed, FieldErrors errors) {
@@ -78,7 +78,7 @@ final class JobSelector {
             }
         }
         var malformed = new FieldErrors();
-        LabelSelectorRules.check(selector(job), "spec.selector", malformed);
+        LabelSelectorValidation.check(selector(job), "spec.selector", malformed);
         if (malformed.isEmpty() && !LabelSelector.of(selector(job)).matches(expected)) {
             errors.invalidValue("spec.selector", selector(job), "`selector` not auto-generated");
         }

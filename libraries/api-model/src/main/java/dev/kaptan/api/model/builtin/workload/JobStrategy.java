@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -64,7 +64,7 @@ public final class JobStrategy extends SpecStatusStrategy {
     public List<Cause> validateCreate(ObjectNode job) {
         var errors = new FieldErrors();
         JobSelector.validate(job, errors);
-        JobSpecRules.validate(job.path("spec"), "spec", errors);
+        JobSpecValidation.validate(job.path("spec"), "spec", errors);
         hostNames(job, errors);
         return errors.causes();
     }
@@ -78,7 +78,7 @@ public final class JobStrategy extends SpecStatusStrategy {
         }
         String name = Json.text(job, "metadata", "name");
         String last = name + "-" + (completions - 1);
-        if (!NameRules.dnsLabel(last).isEmpty()) {
+        if (!NameValidation.dnsLabel(last).isEmpty()) {
             errors.invalid(
                     "metadata.name",
                     name,
@@ -90,18 +90,18 @@ public final class JobStrategy extends SpecStatusStrategy {
     public List<Cause> validateUpdate(ObjectNode job, ObjectNode old) {
         var errors = new FieldErrors();
         JobSelector.validateUpdate(job, old, errors);
-        JobSpecRules.validate(job.path("spec"), "spec", errors);
+        JobSpecValidation.validate(job.path("spec"), "spec", errors);
         hostNames(job, errors);
         var fixed = new ArrayList<>(IMMUTABLE);
         if (!scalesByCompletions(job)) {
             fixed.add("completions");
         }
-        if (!SuspendedTemplate.allowsChange(job, old)) {
+        if (!SuspendedJobTemplateRules.allowsChange(job, old)) {
             fixed.add("template");
         }
         for (String field : fixed) {
             JsonNode value = Json.at(job, "spec", field);
-            if (!SameMeaning.of(value, Json.at(old, "spec", field))) {
+            if (!SemanticEquality.of(value, Json.at(old, "spec", field))) {
                 errors.immutable("spec." + field, value.isMissingNode() ? "null" : value);
             }
         }

@@ -6,7 +6,7 @@ import dev.kaptan.api.model.status.FieldErrors;
 import tools.jackson.databind.node.ObjectNode;
 
 /** ReplicaSets, as upstream's registry/apps/replicaset treats them. */
-public final class ReplicaSetStrategy extends TemplateOwnerStrategy {
+public final class ReplicaSetStrategy extends WorkloadStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {

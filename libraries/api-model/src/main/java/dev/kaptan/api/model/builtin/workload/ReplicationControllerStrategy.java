@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** ReplicationControllers, whose selector is a plain map and defaults to the template's labels. */
-public final class ReplicationControllerStrategy extends TemplateOwnerStrategy {
+public final class ReplicationControllerStrategy extends WorkloadStrategy {
 
     @Override
     void ownDefaults(ObjectNode spec) {
@@ -34,8 +34,8 @@ public final class ReplicationControllerStrategy extends TemplateOwnerStrategy {
     }
 
     @Override
-    public Propagation defaultPropagation() {
-        return Propagation.ORPHAN;
+    public PropagationPolicy defaultPropagation() {
+        return PropagationPolicy.ORPHAN;
     }
 
     @Override

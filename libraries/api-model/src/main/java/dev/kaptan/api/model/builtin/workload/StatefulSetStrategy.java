@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.builtin.workload;
 
-import dev.kaptan.api.model.builtin.claim.VolumeClaimRules;
+import dev.kaptan.api.model.builtin.claim.PersistentVolumeClaimValidation;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SameMeaning;
-import dev.kaptan.api.model.names.NameRules;
+import dev.kaptan.api.model.json.SemanticEquality;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
@@ -14,7 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 
 /** StatefulSets, as upstream's registry/apps/statefulset treats them. */
-public final class StatefulSetStrategy extends TemplateOwnerStrategy {
+public final class StatefulSetStrategy extends WorkloadStrategy {
 
     private static final List<String> CHANGEABLE =
             List.of(
@@ -29,7 +29,7 @@ public final class StatefulSetStrategy extends TemplateOwnerStrategy {
     /** Pods take their host names from it. */
     @Override
     public List<String> nameObjections(String name) {
-        return NameRules.dnsLabel(name);
+        return NameValidation.dnsLabel(name);
     }
 
     @Override
@@ -65,11 +65,11 @@ public final class StatefulSetStrategy extends TemplateOwnerStrategy {
         errors.negative("spec.minReadySeconds", spec.path("minReadySeconds").asLong(0));
         String service = spec.path("serviceName").asString("");
         if (!service.isEmpty()) {
-            errors.invalid("spec.serviceName", service, NameRules.dnsLabel(service));
+            errors.invalid("spec.serviceName", service, NameValidation.dnsLabel(service));
         }
         List<ObjectNode> claims = Json.objectsAt(spec, "volumeClaimTemplates");
         for (int i = 0; i < claims.size(); i++) {
-            VolumeClaimRules.spec(
+            PersistentVolumeClaimValidation.spec(
                     claims.get(i).path("spec"),
                     "spec.volumeClaimTemplates[" + i + "].spec",
                     errors);
@@ -125,7 +125,7 @@ public final class StatefulSetStrategy extends TemplateOwnerStrategy {
 
     @Override
     void updateRules(ObjectNode set, ObjectNode old, FieldErrors errors) {
-        if (!SameMeaning.of(fixed(set), fixed(old))) {
+        if (!SemanticEquality.of(fixed(set), fixed(old))) {
             errors.forbidden(
                     "spec",
                     "updates to statefulset spec for fields other than 'replicas', 'ordinals',"

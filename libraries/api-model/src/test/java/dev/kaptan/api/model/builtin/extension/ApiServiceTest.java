@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.builtin.extension;
 
+import dev.kaptan.api.model.SampleObjects;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.table.TableConverter;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.Samples;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.table.Table;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,7 @@ import java.time.Instant;
 class ApiServiceTest {
 
     private static ObjectNode apiService(String name, String spec) {
-        return Samples.defaulted(
+        return SampleObjects.defaulted(
                 """
                 apiVersion: apiregistration.k8s.io/v1
                 kind: APIService
@@ -55,7 +55,7 @@ class ApiServiceTest {
                     + " true: may not be true if caBundle is present",
             })
     void saysWhatIsWrongInUpstreamsWords(String name, String spec, String objections) {
-        assertThat(Samples.objections(apiService(name, spec)).replace("\n", ";"))
+        assertThat(SampleObjects.objections(apiService(name, spec)).replace("\n", ";"))
                 .isEqualTo(objections == null ? "" : objections);
     }
 
@@ -90,6 +90,6 @@ class ApiServiceTest {
     }
 
     private static String cells(ObjectNode apiService) {
-        return Table.cells(Samples.kindOf(apiService), apiService, Instant.EPOCH).toString();
+        return TableConverter.cells(SampleObjects.kindOf(apiService), apiService, Instant.EPOCH).toString();
     }
 }

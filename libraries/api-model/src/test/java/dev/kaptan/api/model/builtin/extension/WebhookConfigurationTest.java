@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.builtin.extension;
 
+import dev.kaptan.api.model.SampleObjects;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.model.Samples;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +54,7 @@ class WebhookConfigurationTest {
         String webhook = replaced == null ? RIGHT : RIGHT.replace(replaced, by.replace('~', '"'));
         for (String kind : new String[] {"Validating", "Mutating"}) {
             var configuration =
-                    Samples.defaulted(
+                    SampleObjects.defaulted(
                             """
                             apiVersion: admissionregistration.k8s.io/v1
                             kind: %sWebhookConfiguration
@@ -62,7 +62,7 @@ class WebhookConfigurationTest {
                             webhooks: [{%s}]
                             """
                                     .formatted(kind, webhook.replace('\n', ' ')));
-            assertThat(Samples.objections(configuration).replace("\n", ";"))
+            assertThat(SampleObjects.objections(configuration).replace("\n", ";"))
                     .isEqualTo(objections == null ? "" : objections);
         }
     }

@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.custom.value;
 
+import dev.kaptan.api.model.UpstreamFixtures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.re2j.Matcher;
 
-import dev.kaptan.api.model.Truth;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -16,7 +16,7 @@ class UpstreamPatternsTest {
 
     @TestFactory
     Stream<DynamicTest> matchesAsGo() {
-        return Truth.rows("regex.tsv")
+        return UpstreamFixtures.rows("regex.tsv")
                 .map(row ->
                         DynamicTest.dynamicTest(
                                 row.get(0) + " in " + row.get(1),
@@ -29,7 +29,7 @@ class UpstreamPatternsTest {
     private static String answer(String pattern, String text) {
         Matcher matcher;
         try {
-            matcher = Patterns.compile(pattern).matcher(text);
+            matcher = Re2Patterns.compile(pattern).matcher(text);
         } catch (IllegalArgumentException e) {
             return "error: " + e.getMessage();
         }

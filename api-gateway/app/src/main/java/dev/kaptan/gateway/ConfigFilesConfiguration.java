@@ -1,0 +1,163 @@
+package dev.kaptan.gateway;
+
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
+import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
+import dev.kaptan.gateway.authorization.AuthorizationConfigFile;
+import dev.kaptan.gateway.authorization.ReloadingAuthorizerOrder;
+import dev.kaptan.gateway.kms.KmsPluginPool;
+import dev.kaptan.gateway.oidc.AuthenticationRules;
+import dev.kaptan.gateway.reload.ConfigFileWatcher;
+import dev.kaptan.gateway.reload.ConfigReloadMetrics;
+import dev.kaptan.gateway.reload.DerivedValue;
+import dev.kaptan.gateway.security.AnonymousAccess;
+import dev.kaptan.gateway.security.AuthenticatorConfig;
+import dev.kaptan.gateway.security.StaticTokenAuthenticator;
+import dev.kaptan.gateway.ui.WebUiSessions;
+import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
+import dev.kaptan.gateway.webhook.WebhookTokenAuthenticator;
+
+import io.micrometer.core.instrument.MeterRegistry;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Who gets in and may do what, by files most of which hold without a restart when they change. */
+@Configuration(proxyBeanMethods = false)
+class ConfigFilesConfiguration {
+
+    @Bean
+    ConfigFileWatcher files() {
+        return new ConfigFileWatcher();
+    }
+
+    /** Sessions of the page end with the authorities that have signed for their users. */
+    @Bean
+    ServerTls serverTls(GatewayProperties properties, ConfigFileWatcher files, WebUiSessions sessions) {
+        return ServerTls.of(
+                properties.tls(),
+                files,
+                usable -> {
+                    if (usable) {
+                        sessions.endAll();
+                    }
+                });
+    }
+
+    /** Those besides service accounts. */
+    @Bean
+    AuthenticatorConfig tokens(
+            GatewayProperties properties,
+            WebUiSessions sessions,
+            ConfigFileWatcher files,
+            MeterRegistry meters) {
+        var all = new ArrayList<TokenAuthenticator>();
+        all.add(sessions::authenticate);
+        var file = properties.tokenFile();
+        if (file != null) {
+            all.add(StaticTokenAuthenticator.read(file));
+        }
+        Supplier<AuthenticationRules> rules = authenticationRules(properties, files, meters);
+        all.add((token, audiences) -> rules.get().tokens().authenticate(token, audiences));
+        return new AuthenticatorConfig(
+                all, tokenWebhooks(properties, files), () -> anonymous(properties, rules.get()));
+    }
+
+    /** A changed server knows nothing of its predecessor's answers. */
+    private static List<TokenAuthenticator> tokenWebhooks(
+            GatewayProperties properties, ConfigFileWatcher files) {
+        var webhook = properties.authenticationTokenWebhook();
+        if (webhook == null) {
+            return List.of();
+        }
+        var tokens =
+                new DerivedValue<>(
+                        KubeconfigWebhookClient.follow(webhook.configFile(), files),
+                        server ->
+                                WebhookTokenAuthenticator.of(
+                                        server,
+                                        webhook.version(),
+                                        properties.serviceAccount().issuer(),
+                                        webhook.cacheTtl()));
+        return List.of((token, audiences) -> tokens.get().authenticate(token, audiences));
+    }
+
+    private static Supplier<AuthenticationRules> authenticationRules(
+            GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
+        var file = properties.authenticationConfig();
+        if (file != null) {
+            return files.follow(
+                    List.of(file),
+                    before -> authenticationRules(file, before, properties),
+                    new ConfigReloadMetrics("authentication", meters, Clock.systemUTC()));
+        }
+        var provider = properties.oidc();
+        var rules =
+                AuthenticationRules.of(
+                        provider == null ? null : provider.settings(), Clock.systemUTC());
+        return () -> rules;
+    }
+
+    private static AuthenticationRules authenticationRules(
+            Path file, @Nullable AuthenticationRules before, GatewayProperties properties) {
+        var rules = AuthenticationRules.read(file, before, Clock.systemUTC());
+        if (rules.anonymous() != null && properties.anonymous() != null) {
+            throw new IllegalArgumentException(
+                    "kaptan.gateway.anonymous cannot be set when anonymous is in " + file);
+        }
+        return rules;
+    }
+
+    private static AnonymousAccess anonymous(
+            GatewayProperties properties, AuthenticationRules rules) {
+        var said = rules.anonymous();
+        return said == null
+                ? AnonymousAccess.everywhere(!Boolean.FALSE.equals(properties.anonymous()))
+                : said;
+    }
+
+    @Bean
+    AuthorizerOrder authorizers(
+            GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
+        var file = properties.authorizationConfig();
+        if (file == null) {
+            return AuthorizerOrder.USUAL;
+        }
+        var policy = properties.authorizationPolicyFile();
+        Supplier<AuthorizationConfigFile.LoadedConfig> contents =
+                files.follow(
+                        Stream.of(file, policy).filter(Objects::nonNull).toList(),
+                        AuthorizationConfigFile.LoadedConfig::further,
+                        _ -> AuthorizationConfigFile.read(file, policy),
+                        new ConfigReloadMetrics("authorization", meters, Clock.systemUTC()));
+        return new ReloadingAuthorizerOrder(() -> contents.get().order());
+    }
+
+    @Bean
+    KmsPluginPool kmsPlugins() {
+        return KmsPluginPool.patient();
+    }
+
+    /** Its file is looked at whenever a key is needed. */
+    @Bean
+    ValueTransformer storedValues(
+            GatewayProperties properties, KmsPluginPool plugins, MeterRegistry meters) {
+        var file = properties.encryptionProviderConfig();
+        return file == null
+                ? ValueTransformer.PLAIN
+                : ReloadingEncryptionConfig.read(
+                        file,
+                        plugins,
+                        new ConfigReloadMetrics("encryption", meters, Clock.systemUTC())::changed);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.kaptan.gateway.audit;
+
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.protobuf.ProtobufDecoder;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Locale;
+
+/** Bodies as the log shows them: JSON, whatever the client speaks. */
+final class AuditBodyDecoder {
+
+    /** A larger answer, a list mostly, is left out: a reader must not fill the disk. */
+    private static final int LARGEST_ANSWER_BYTES = 3 * 1024 * 1024;
+
+    private AuditBodyDecoder() {}
+
+    static @Nullable JsonNode tree(ApiResponse.Document document, RequestInfo info) {
+        try {
+            if (document.content().length() > LARGEST_ANSWER_BYTES) {
+                return null;
+            }
+            var bytes = new ByteArrayOutputStream();
+            document.content().writeTo(bytes);
+            boolean list = info.verb().equals("list");
+            return tree(bytes.toByteArray(), document.contentType(), info, list);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** Null for what cannot be shown. */
+    static @Nullable JsonNode tree(
+            byte[] body, String contentType, RequestInfo info, boolean list) {
+        String type = contentType.toLowerCase(Locale.ROOT);
+        try {
+            if (type.contains("protobuf")) {
+                return protobuf(body, info, list);
+            }
+            return type.contains("yaml") ? Yaml.parse(body) : Json.parse(body);
+        } catch (MalformedBodyException e) {
+            return null;
+        }
+    }
+
+    /** Subresources have types of their own. */
+    private static @Nullable JsonNode protobuf(byte[] body, RequestInfo info, boolean list) {
+        var kind =
+                BuiltInKinds.kinds()
+                        .byResource(info.apiGroup(), info.apiVersion(), info.resource());
+        boolean own = info.subresource().isEmpty() || info.subresource().equals("status");
+        return kind == null || list || !own || !kind.typed()
+                ? null
+                : ProtobufDecoder.read(kind.schema().definition(), body);
+    }
+}

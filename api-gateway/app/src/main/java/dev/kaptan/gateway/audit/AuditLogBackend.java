@@ -1,0 +1,154 @@
+package dev.kaptan.gateway.audit;
+
+import io.micrometer.core.instrument.Counter;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+
+/**
+ * One event a line, as upstream's log backend writes them. A full file gets the time in its name,
+ * {@code audit-2026-12-23T10-15-30.000.log}, and the oldest ones go. A request waits for its line;
+ * a disk that fails costs events and no requests.
+ */
+final class AuditLogBackend implements AuditBackend {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AuditLogBackend.class);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS").withZone(ZoneOffset.UTC);
+
+    private final AuditSettings.LogSettings settings;
+    private final Clock clock;
+    private final Counter lost;
+    private final ReentrantLock lock = new ReentrantLock();
+    private FileOutputStream file;
+    private long size;
+    private boolean failing;
+
+    private AuditLogBackend(AuditSettings.LogSettings settings, Clock clock, Counter lost) throws IOException {
+        this.settings = settings;
+        this.clock = clock;
+        this.lost = lost;
+        this.file = open(settings.file());
+        this.size = Files.size(settings.file());
+    }
+
+    /**
+     * @throws IllegalArgumentException where the file cannot be written
+     */
+    static AuditLogBackend open(AuditSettings.LogSettings settings, Clock clock, AuditMetrics metrics) {
+        try {
+            Files.createDirectories(settings.file().toAbsolutePath().getParent());
+            return new AuditLogBackend(settings, clock, metrics.lost("log"));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "the audit log " + settings.file() + " cannot be written: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    /**
+     * For its owner alone: it may hold objects. A channel would lose the event of a request that is
+     * interrupted, and clients choose when their requests are.
+     */
+    private static FileOutputStream open(Path path) throws IOException {
+        var mode = PosixFilePermissions.fromString("rw-------");
+        FileChannel.open(
+                        path,
+                        Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+                        PosixFilePermissions.asFileAttribute(mode))
+                .close();
+        return new FileOutputStream(path.toFile(), true);
+    }
+
+    @Override
+    public void write(byte[] event) {
+        byte[] line = Arrays.copyOf(event, event.length + 1);
+        line[event.length] = '\n';
+        lock.lock();
+        try {
+            if (!file.getChannel().isOpen()) { // the last rotation failed
+                file = open(settings.file());
+                size = Files.size(settings.file());
+            }
+            if (size > 0 && size + line.length > settings.largestBytes()) {
+                rotate();
+            }
+            size += line.length;
+            file.write(line);
+            failing = false;
+        } catch (IOException e) {
+            lost.increment();
+            if (!failing) {
+                LOG.error(
+                        "events are missing in the audit log {}: {}",
+                        settings.file(),
+                        e.toString());
+            }
+            failing = true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void rotate() throws IOException {
+        Path log = settings.file();
+        file.close();
+        Files.move(log, log.resolveSibling(before() + TIME.format(clock.instant()) + ".log"));
+        file = open(log);
+        size = 0;
+        if (settings.files() > 0) {
+            for (Path old : full().stream().skip(settings.files()).toList()) {
+                Files.deleteIfExists(old);
+            }
+        }
+    }
+
+    /** What the names of full files begin with. */
+    private String before() {
+        return settings.file().getFileName().toString().replaceFirst("\\.log$", "") + "-";
+    }
+
+    /** Full files, the newest first. */
+    private List<Path> full() throws IOException {
+        try (var files = Files.list(settings.file().toAbsolutePath().getParent())) {
+            return files.filter(each ->
+                            each.getFileName()
+                                    .toString()
+                                    .matches(
+                                            Pattern.quote(before())
+                                                    + "\\d{4}-\\d\\d-\\d\\dT.*\\.log"))
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
+        }
+    }
+
+    /** A request that ends later opens it again. */
+    @Override
+    public void close() {
+        lock.lock();
+        try {
+            file.close();
+        } catch (IOException e) {
+            LOG.warn("the audit log {} cannot be closed: {}", settings.file(), e.toString());
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.kaptan.gateway.audit;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+
+/**
+ * The head of a request as the log has it.
+ *
+ * @param user null where authentication failed
+ * @param uri path and query as the client sent them
+ */
+record AuditRequestInfo(
+        String auditId,
+        @Nullable User user,
+        RequestInfo info,
+        boolean longRunning,
+        String uri,
+        String address,
+        String userAgent,
+        Instant received) {}

@@ -1,0 +1,201 @@
+package dev.kaptan.gateway.authorization;
+
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.authorization.Authorizer.Decision;
+import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.cel.library.GoDurations;
+import dev.kaptan.gateway.config.StrictConfigReader;
+import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
+import dev.kaptan.gateway.webhook.WebhookAuthorizer;
+import dev.kaptan.gateway.webhook.WebhookAuthorizer.WebhookSettings;
+import static dev.kaptan.gateway.config.StrictConfigReader.objects;
+import static dev.kaptan.gateway.config.StrictConfigReader.require;
+import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
+import static dev.kaptan.gateway.config.StrictConfigReader.required;
+
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Reads <a
+ * href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#using-configuration-file-for-authorization">upstream's
+ * AuthorizationConfiguration</a>.
+ */
+public final class AuthorizationConfigFile {
+
+    private static final Set<String> API_VERSIONS =
+            Set.of("apiserver.config.k8s.io/v1", "apiserver.config.k8s.io/v1beta1");
+    private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Makes an authorizer of those that the server itself has. */
+    private interface AuthorizerFactory {
+        Authorizer choose(Authorizer node, Authorizer rbac);
+    }
+
+    /** What the file says, and the further files that it was read from. */
+    public record LoadedConfig(AuthorizerOrder order, List<Path> further) {
+        public LoadedConfig {
+            further = List.copyOf(further);
+        }
+    }
+
+    private final Path place;
+    private final @Nullable Path policy;
+    private final List<Path> further = new ArrayList<>();
+
+    private AuthorizationConfigFile(Path place, @Nullable Path policy) {
+        this.place = place;
+        this.policy = policy;
+    }
+
+    /**
+     * @param policy the ABAC policy, for authorizers of the type {@code ABAC}
+     * @throws IllegalArgumentException naming the file and the field, where it cannot be used
+     */
+    public static LoadedConfig read(Path file, @Nullable Path policy) {
+        var reader = new AuthorizationConfigFile(file, policy);
+        List<AuthorizerFactory> entries = StrictConfigReader.read(file, reader::parse);
+        return new LoadedConfig(
+                (node, rbac) -> entries.stream().map(each -> each.choose(node, rbac)).toList(),
+                reader.further);
+    }
+
+    private List<AuthorizerFactory> parse(ObjectNode file) {
+        require(
+                API_VERSIONS.contains(Json.text(file, "apiVersion"))
+                        && Json.text(file, "kind").equals("AuthorizationConfiguration"),
+                "it must have apiVersion: apiserver.config.k8s.io/v1 and kind:"
+                        + " AuthorizationConfiguration");
+        requireKnown(file, "", "apiVersion", "kind", "authorizers");
+        List<ObjectNode> all = objects(file, "", "authorizers");
+        require(!all.isEmpty(), "authorizers: at least one authorization mode must be defined");
+        var entries = new ArrayList<AuthorizerFactory>();
+        var seen = new HashSet<String>();
+        for (ObjectNode authorizer : all) {
+            String field = "authorizers[" + entries.size() + "].";
+            requireKnown(authorizer, field, "type", "name", "webhook");
+            String type = Json.text(authorizer, "type");
+            String name = Json.text(authorizer, "name");
+            require(!name.isEmpty(), field + "name: Required value");
+            require(seen.add("name " + name), field + "name: Duplicate value");
+            require(
+                    type.equals("Webhook") || seen.add("type " + type),
+                    field + "type: Duplicate value");
+            require(
+                    type.equals("Webhook") == authorizer.has("webhook"),
+                    field + "webhook: belongs to authorizers of the type Webhook, and only there");
+            entries.add(entry(type, authorizer, field));
+        }
+        return entries;
+    }
+
+    private AuthorizerFactory entry(String type, ObjectNode authorizer, String field) {
+        return switch (type) {
+            case "Node" -> (node, _) -> node;
+            case "RBAC" -> (_, rbac) -> rbac;
+            case "AlwaysAllow" -> always(new Decision.Allowed(""));
+            case "AlwaysDeny" -> always(new Decision.NoOpinion("Everything is forbidden."));
+            case "ABAC" -> {
+                if (policy == null) {
+                    throw new IllegalArgumentException(
+                            field + "type: ABAC needs kaptan.gateway.authorization-policy-file");
+                }
+                Authorizer abac = AbacAuthorizer.read(policy);
+                yield (_, _) -> abac;
+            }
+            case "Webhook" -> {
+                Authorizer webhook = webhook(authorizer, field);
+                yield (_, _) -> webhook;
+            }
+            default ->
+                    throw new IllegalArgumentException(
+                            field
+                                    + "type: must be one of ABAC, AlwaysAllow, AlwaysDeny, Node,"
+                                    + " RBAC, Webhook");
+        };
+    }
+
+    private static AuthorizerFactory always(Decision decision) {
+        return (_, _) -> (_, _) -> decision;
+    }
+
+    private Authorizer webhook(ObjectNode authorizer, String field) {
+        ObjectNode webhook = required(authorizer, field, "webhook");
+        String at = field + "webhook.";
+        requireKnown(
+                webhook,
+                at,
+                "authorizedTTL",
+                "unauthorizedTTL",
+                "timeout",
+                "subjectAccessReviewVersion",
+                "matchConditionSubjectAccessReviewVersion",
+                "failurePolicy",
+                "connectionInfo",
+                "matchConditions");
+        Duration timeout = duration(webhook, at, "timeout", "0s");
+        require(
+                timeout.isPositive() && timeout.compareTo(LONGEST_TIMEOUT) <= 0,
+                at + "timeout: must be greater than 0s and at most 30s");
+        var conditions = new ArrayList<String>();
+        for (ObjectNode condition : objects(webhook, at, "matchConditions")) {
+            requireKnown(condition, at + "matchConditions[].", "expression");
+            conditions.add(Json.text(condition, "expression"));
+        }
+        require(
+                conditions.isEmpty()
+                        || Json.text(webhook, "matchConditionSubjectAccessReviewVersion")
+                                .equals("v1"),
+                at + "matchConditionSubjectAccessReviewVersion: must be v1");
+        var settings =
+                new WebhookSettings(
+                        Json.text(authorizer, "name"),
+                        choice(webhook, at, "subjectAccessReviewVersion", "v1", "v1beta1"),
+                        timeout,
+                        duration(webhook, at, "authorizedTTL", "5m"),
+                        duration(webhook, at, "unauthorizedTTL", "30s"),
+                        choice(webhook, at, "failurePolicy", "Deny", "NoOpinion").equals("Deny"),
+                        conditions);
+        var server = KubeconfigWebhookClient.read(kubeconfig(webhook, at));
+        further.addAll(server.files());
+        return WebhookAuthorizer.of(settings, server);
+    }
+
+    private Path kubeconfig(ObjectNode webhook, String field) {
+        ObjectNode connection = required(webhook, field, "connectionInfo");
+        requireKnown(connection, field + "connectionInfo.", "type", "kubeConfigFile");
+        choice(connection, field + "connectionInfo.", "type", "KubeConfigFile");
+        String file = Json.text(connection, "kubeConfigFile");
+        require(!file.isEmpty(), field + "connectionInfo.kubeConfigFile: Required value");
+        return place.resolveSibling(file);
+    }
+
+    private static String choice(ObjectNode parent, String prefix, String name, String... values) {
+        String value = Json.text(parent, name);
+        require(
+                List.of(values).contains(value),
+                prefix + name + ": must be " + String.join(" or ", values));
+        return value;
+    }
+
+    private static Duration duration(
+            ObjectNode parent, String prefix, String name, String otherwise) {
+        String text = Json.text(parent, name);
+        try {
+            return GoDurations.parse(text.isEmpty() ? otherwise : text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    prefix + name + ": must be a duration such as 30s, not " + text, e);
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package dev.kaptan.gateway.authorization;
+
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.engine.authorization.UnionAuthorizer;
+import dev.kaptan.gateway.reload.DerivedValue;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Asks the authorizers that a file names today. */
+public record ReloadingAuthorizerOrder(Supplier<AuthorizerOrder> current) implements AuthorizerOrder {
+
+    @Override
+    public List<Authorizer> of(Authorizer node, Authorizer rbac) {
+        var all = new DerivedValue<>(current, order -> new UnionAuthorizer(order.of(node, rbac)));
+        return List.of((user, request) -> all.get().authorize(user, request));
+    }
+}

@@ -1,0 +1,100 @@
+package dev.kaptan.gateway.config;
+
+import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.api.model.json.Yaml;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Reads parts of a configuration file. An unknown field, or a value of another type, may be a rule
+ * that would not be enforced, so each is refused with an {@link IllegalArgumentException}. A {@code
+ * prefix} is the path of the object that has the field, such as {@code rules[0].}.
+ */
+public final class StrictConfigReader {
+
+    private StrictConfigReader() {}
+
+    /**
+     * @throws IllegalArgumentException naming the file, and the field where {@code parser} does
+     */
+    public static <T> T read(Path file, Function<ObjectNode, T> parser) {
+        try {
+            return parser.apply(Yaml.parseObject(Files.readAllBytes(file)));
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
+        } catch (IllegalArgumentException | MalformedBodyException e) {
+            throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    public static void require(boolean holds, String message) {
+        if (!holds) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    public static void requireKnown(ObjectNode parent, String prefix, String... names) {
+        for (String name : parent.propertyNames()) {
+            require(List.of(names).contains(name), "unknown field \"" + prefix + name + "\"");
+        }
+    }
+
+    /** Null where the field is missing. */
+    public static @Nullable ObjectNode object(ObjectNode parent, String prefix, String name) {
+        JsonNode value = parent.path(name);
+        if (value instanceof ObjectNode object) {
+            return object;
+        }
+        require(isAbsent(value), prefix + name + ": must be an object");
+        return null;
+    }
+
+    /**
+     * @throws IllegalArgumentException where the field is missing, too
+     */
+    public static ObjectNode required(ObjectNode parent, String prefix, String name) {
+        ObjectNode found = object(parent, prefix, name);
+        if (found == null) {
+            throw new IllegalArgumentException(prefix + name + ": Required value");
+        }
+        return found;
+    }
+
+    /** Empty where the field is missing. */
+    public static List<ObjectNode> objects(ObjectNode parent, String prefix, String name) {
+        return elements(parent, prefix, name, JsonNode::isObject, "objects")
+                .map(ObjectNode.class::cast)
+                .toList();
+    }
+
+    /** Empty where the field is missing. */
+    public static List<String> texts(ObjectNode parent, String prefix, String name) {
+        return elements(parent, prefix, name, JsonNode::isString, "strings")
+                .map(JsonNode::asString)
+                .toList();
+    }
+
+    private static Stream<JsonNode> elements(
+            ObjectNode parent, String prefix, String name, Predicate<JsonNode> type, String types) {
+        JsonNode value = parent.path(name);
+        require(
+                isAbsent(value) || value.isArray() && value.valueStream().allMatch(type),
+                prefix + name + ": must be a list of " + types);
+        return value.valueStream();
+    }
+
+    private static boolean isAbsent(JsonNode value) {
+        return value.isMissingNode() || value.isNull();
+    }
+}

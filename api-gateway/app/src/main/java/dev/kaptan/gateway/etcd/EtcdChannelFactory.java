@@ -1,0 +1,82 @@
+package dev.kaptan.gateway.etcd;
+
+import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
+import dev.kaptan.gateway.tls.TlsContexts;
+
+import io.grpc.ManagedChannel;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslProvider;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+import javax.net.ssl.SSLException;
+
+/**
+ * Opens gRPC channels that know all members and use the first that answers, or that lead to a store
+ * of this JVM.
+ */
+final class EtcdChannelFactory {
+
+    /** What upstream's client uses; etcd refuses pings more often than every five seconds. */
+    private static final long KEEP_ALIVE_SECONDS = 30;
+
+    private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 10;
+
+    /**
+     * Members are tried one after the other. Nobody answers at the address of a Pod that is gone,
+     * and Netty would wait there for 30 seconds. This time allows for one lost packet.
+     */
+    private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+
+    private EtcdChannelFactory() {}
+
+    static ManagedChannel open(EtcdEndpoints endpoints, EtcdNameResolverProvider members, Executor executor) {
+        var name = endpoints.inProcessName();
+        return name == null
+                ? overNetwork(endpoints, members, executor)
+                : InProcessChannelBuilder.forName(name)
+                        .executor(executor)
+                        .offloadExecutor(executor)
+                        .disableRetry()
+                        .build();
+    }
+
+    private static ManagedChannel overNetwork(
+            EtcdEndpoints endpoints, EtcdNameResolverProvider members, Executor executor) {
+        var builder =
+                NettyChannelBuilder.forTarget(EtcdNameResolverProvider.SCHEME + ":///")
+                        .nameResolverFactory(members)
+                        .executor(executor)
+                        .offloadExecutor(executor)
+                        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                        .maxInboundMessageSize(Integer.MAX_VALUE)
+                        .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                        .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        .disableRetry();
+        var tls = endpoints.tls();
+        return tls == null
+                ? builder.usePlaintext().build()
+                : builder.sslContext(sslContext(tls)).build();
+    }
+
+    private static SslContext sslContext(EtcdEndpoints.Tls tls) {
+        try {
+            var authority = PemFiles.certificates(tls.authority());
+            var context =
+                    GrpcSslContexts.forClient().trustManager(TlsContexts.trustManager(authority));
+            var identity = tls.identity();
+            if (identity != null) {
+                context.keyManager(SingleCertificateKeyManager.load(identity.certificate(), identity.key()));
+            }
+            return GrpcSslContexts.configure(context, SslProvider.JDK).build();
+        } catch (SSLException e) {
+            throw new IllegalArgumentException("cannot use the store's TLS files " + tls, e);
+        }
+    }
+}

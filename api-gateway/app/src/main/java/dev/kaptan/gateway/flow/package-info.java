@@ -1,5 +1,0 @@
-/** Limits and measures the requests in progress; never checks permissions. */
-@NullMarked
-package dev.kaptan.gateway.flow;
-
-import org.jspecify.annotations.NullMarked;

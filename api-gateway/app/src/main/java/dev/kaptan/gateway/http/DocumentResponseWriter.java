@@ -1,0 +1,118 @@
+package dev.kaptan.gateway.http;
+
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+
+/** Writes whole documents, compressed where that pays. */
+final class DocumentResponseWriter {
+
+    /** Upstream's threshold: below it compression costs more time than it saves. */
+    private static final int COMPRESSED_FROM_BYTES = 128 * 1024;
+
+    /** Upstream's list. */
+    private static final List<String> READ_BY_PEOPLE = List.of("curl", "Wget", "Mozilla/5.0");
+
+    private static final int BUFFER_BYTES = 16 * 1024;
+
+    private DocumentResponseWriter() {}
+
+    static void write(Document document, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        response.setStatus(document.code());
+        response.setContentType(document.contentType());
+        document.headers().forEach(response::setHeader);
+        document.warnings().forEach(text -> response.addHeader("Warning", warning(text)));
+        var gzipped = document.content().gzipped();
+        boolean indented = gzipped == null && forPeople(document, request);
+        if (isKnown(document, request)) {
+            response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
+        } else if (compressible(document, request)) {
+            response.setHeader("Content-Encoding", "gzip");
+            response.addHeader("Vary", "Accept-Encoding");
+            if (gzipped != null) {
+                response.setContentLengthLong(gzipped.length());
+                gzipped.writeTo(response.getOutputStream());
+            } else {
+                try (var out = new FastGzipStream(response.getOutputStream())) {
+                    write(document, indented, out);
+                }
+            }
+        } else {
+            if (!indented) {
+                response.setContentLengthLong(document.content().length());
+            }
+            if (!request.getMethod().equals("HEAD")) {
+                write(document, indented, response.getOutputStream());
+            }
+        }
+    }
+
+    private static void write(Document document, boolean indented, OutputStream out)
+            throws IOException {
+        if (indented) {
+            var lines = new JsonIndentingStream(out);
+            document.content().writeTo(lines);
+            lines.write('\n');
+            lines.flush();
+        } else {
+            document.content().writeTo(out);
+        }
+    }
+
+    /** Whether the client has the document already (RFC 9110 section 13.1.2). */
+    private static boolean isKnown(Document document, HttpServletRequest request) {
+        var known = request.getHeader("If-None-Match");
+        var tag = document.headers().get("ETag");
+        return known != null
+                && tag != null
+                && Arrays.stream(known.split(","))
+                        .map(each -> each.strip().replaceFirst("^W/", ""))
+                        .anyMatch(each -> each.equals(tag) || each.equals("*"));
+    }
+
+    /** Whether JSON is indented: where the client says so, else for browsers and the like. */
+    private static boolean forPeople(Document document, HttpServletRequest request) {
+        if (!document.contentType().startsWith("application/json")) {
+            return false;
+        }
+        var asked = RequestContext.of(request).query().first("pretty");
+        if (!asked.isEmpty()) {
+            return List.of("1", "t", "true").contains(asked.toLowerCase(Locale.ROOT));
+        }
+        var agent = request.getHeader("User-Agent");
+        return agent != null && READ_BY_PEOPLE.stream().anyMatch(agent::startsWith);
+    }
+
+    private static boolean compressible(Document document, HttpServletRequest request) {
+        var accepted = request.getHeader("Accept-Encoding");
+        return document.content().length() > COMPRESSED_FROM_BYTES
+                && document.code() == HttpServletResponse.SC_OK
+                && request.getMethod().equals("GET")
+                && accepted != null
+                && accepted.contains("gzip");
+    }
+
+    /** RFC 7234 section 5.5: code 299, no agent, the text as a quoted string. */
+    private static String warning(String text) {
+        var quoted = text.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ");
+        return "299 - \"" + quoted + "\"";
+    }
+
+    /** Level 1, as upstream: the network is faster than better compression. */
+    private static final class FastGzipStream extends GZIPOutputStream {
+        FastGzipStream(OutputStream out) throws IOException {
+            super(out, BUFFER_BYTES);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+    }
+}

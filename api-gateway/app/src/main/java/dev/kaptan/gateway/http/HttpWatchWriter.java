@@ -1,0 +1,54 @@
+package dev.kaptan.gateway.http;
+
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Frames;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Watch;
+
+import jakarta.servlet.http.HttpServletResponse;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+
+/**
+ * A watch over plain HTTP: for each event a line of a chunked response, or in a binary form its
+ * length in four bytes and the event. The headers go with the first flush, when the watch follows
+ * the changes: what a client does after them is among the events.
+ */
+final class HttpWatchWriter {
+
+    private HttpWatchWriter() {}
+
+    static void write(Watch watch, HttpServletResponse response)
+            throws IOException, InterruptedException {
+        response.setStatus(HttpServletResponse.SC_OK);
+        response.setContentType(watch.contentType());
+        var out = response.getOutputStream();
+        watch.frames().copyTo(watch.text() ? new LineDelimitedSink(out) : new LengthPrefixedSink(out));
+    }
+
+    private record LineDelimitedSink(OutputStream out) implements Frames.Sink {
+        @Override
+        public void frame(byte[] event) throws IOException {
+            out.write(event);
+            out.write('\n');
+        }
+
+        @Override
+        public void flush() throws IOException {
+            out.flush();
+        }
+    }
+
+    private record LengthPrefixedSink(OutputStream out) implements Frames.Sink {
+        @Override
+        public void frame(byte[] event) throws IOException {
+            out.write(ByteBuffer.allocate(Integer.BYTES).putInt(event.length).array());
+            out.write(event);
+        }
+
+        @Override
+        public void flush() throws IOException {
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dev.kaptan.gateway.node;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
+import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
+import dev.kaptan.service.proxy.BackendResponse;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+import javax.net.ssl.SSLException;
+
+/** Asks extension servers for their own documents, as the API server itself. */
+public final class ExtensionServerClient implements ExtensionServerInvoker {
+
+    private static final User SELF = User.of("system:kube-aggregator", User.MASTERS_GROUP);
+
+    /** An extension server may not fill the heap. */
+    private static final int LONGEST_ANSWER = 32 << 20;
+
+    private final ExtensionTlsContexts tls;
+
+    public ExtensionServerClient(ExtensionTlsContexts tls) {
+        this.tls = tls;
+    }
+
+    @Override
+    public ExtensionResponse get(ExtensionServer server, String path, Duration timeout) throws IOException {
+        try (var connection =
+                        BackendConnection.open(
+                                tls.of(server), server.host(), server.port(), null, timeout);
+                var limit = new ConnectionDeadline(connection, timeout)) {
+            BackendResponse answer = connection.get(path, headers(server));
+            byte[] body = answer.body().readNBytes(LONGEST_ANSWER + 1);
+            if (limit.reached()) {
+                throw new SocketTimeoutException("context deadline exceeded");
+            }
+            if (body.length > LONGEST_ANSWER) {
+                throw new IOException("the answer is longer than " + LONGEST_ANSWER + " bytes");
+            }
+            return new ExtensionResponse(answer.code(), body);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IOException(reason(server, e), e);
+        }
+    }
+
+    private static Map<String, String> headers(ExtensionServer server) {
+        var headers = new HashMap<String, String>();
+        RemoteUserHeaders.headers(SELF).forEach(each -> headers.put(each.getKey(), each.getValue()));
+        headers.put("Host", server.serverName());
+        headers.put("Accept", "application/json");
+        headers.put("Connection", "close");
+        return headers;
+    }
+
+    /** What went wrong, in words like upstream's. */
+    static String reason(ExtensionServer server, Exception failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null && cause.getCause() != cause) {
+            cause = cause.getCause();
+        }
+        String text = String.valueOf(cause.getMessage());
+        if (failure instanceof SSLException) {
+            return "tls: failed to verify certificate: " + text;
+        }
+        return failure instanceof SocketTimeoutException
+                ? "context deadline exceeded"
+                : "dial tcp %s:%d: %s".formatted(server.host(), server.port(), text);
+    }
+
+    /** Closes a connection when its time is over, whatever the server sends until then. */
+    private static final class ConnectionDeadline implements AutoCloseable {
+        private final Thread thread;
+        private volatile boolean reached;
+
+        ConnectionDeadline(BackendConnection connection, Duration time) {
+            thread =
+                    Thread.ofVirtual()
+                            .start(() -> {
+                                try {
+                                    Thread.sleep(time);
+                                    reached = true;
+                                    connection.close();
+                                } catch (InterruptedException answered) {
+                                    Thread.currentThread().interrupt();
+                                }
+                            });
+        }
+
+        boolean reached() {
+            return reached;
+        }
+
+        @Override
+        public void close() {
+            thread.interrupt();
+        }
+    }
+}

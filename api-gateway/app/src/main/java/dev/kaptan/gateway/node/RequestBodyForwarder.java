@@ -1,0 +1,88 @@
+package dev.kaptan.gateway.node;
+
+import jakarta.servlet.http.HttpServletRequest;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The body of a client's request on its way to another server, while that may already answer. It
+ * has to be ended before the request is.
+ */
+final class RequestBodyForwarder implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RequestBodyForwarder.class);
+    private static final int BUFFER_BYTES = 16 * 1024;
+
+    private final BackendConnection node;
+    private final Thread copying;
+
+    private RequestBodyForwarder(BackendConnection node, Thread copying) {
+        this.node = node;
+        this.copying = copying;
+    }
+
+    /** Whether the length is not known before; the server then gets chunks. */
+    static boolean isChunked(HttpServletRequest request) {
+        return request.getHeader("Content-Length") == null
+                && request.getHeader("Transfer-Encoding") != null;
+    }
+
+    static RequestBodyForwarder start(HttpServletRequest request, BackendConnection node) throws IOException {
+        var in = request.getInputStream();
+        var out = node.out();
+        boolean chunked = isChunked(request);
+        var copying =
+                Thread.ofVirtual()
+                        .name("proxy-body")
+                        .start(() -> {
+                            try {
+                                copy(in, out, chunked);
+                            } catch (IOException e) {
+                                LOG.debug("A request was not passed on wholly", e);
+                            }
+                        });
+        return new RequestBodyForwarder(node, copying);
+    }
+
+    private static void copy(InputStream in, OutputStream out, boolean chunked) throws IOException {
+        var buffer = new byte[BUFFER_BYTES];
+        for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+            if (read > 0) {
+                if (chunked) {
+                    out.write(ascii(Integer.toHexString(read) + "\r\n"));
+                }
+                out.write(buffer, 0, read);
+                if (chunked) {
+                    out.write(ascii("\r\n"));
+                }
+                out.flush();
+            }
+        }
+        if (chunked) {
+            out.write(ascii("0\r\n\r\n"));
+            out.flush();
+        }
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Ends the connection too: a server that answered need not read the rest. */
+    @Override
+    public void close() {
+        node.close();
+        copying.interrupt();
+        try {
+            copying.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.kaptan.gateway.node;
+
+import jakarta.servlet.http.HttpServletResponse;
+
+import java.io.IOException;
+import java.io.InputStream;
+
+/** The body of a server's answer on its way to the client. */
+final class ResponseBodyCopier {
+    private static final int BUFFER_BYTES = 16 * 1024;
+
+    private ResponseBodyCopier() {}
+
+    /** Sends the client the head that is set and then the body, each piece as it comes. */
+    static void copy(InputStream body, HttpServletResponse response) throws IOException {
+        response.flushBuffer();
+        var out = response.getOutputStream();
+        var buffer = new byte[BUFFER_BYTES];
+        for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
+            out.write(buffer, 0, read);
+            out.flush();
+        }
+    }
+}

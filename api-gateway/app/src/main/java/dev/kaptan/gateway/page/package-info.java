@@ -1,5 +1,0 @@
-/** Serves the files of web pages, which are the same for everybody. */
-@NullMarked
-package dev.kaptan.gateway.page;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package dev.kaptan.gateway.reload;
+
+import dev.kaptan.service.HostName;
+import dev.kaptan.service.Sha256;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+
+import java.time.Clock;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Upstream's {@code apiserver_*_config_controller_*} meters of one kind of configuration file. */
+public final class ConfigReloadMetrics implements ReloadListener {
+
+    private final Clock clock;
+    private final OutcomeMeters success;
+    private final OutcomeMeters failure;
+
+    /**
+     * @param seconds since 1970 when it came about last; 0 for never
+     */
+    private record OutcomeMeters(Counter count, AtomicLong seconds) {}
+
+    /**
+     * @param configuration {@code authentication}, {@code authorization} or {@code encryption}
+     */
+    public ConfigReloadMetrics(String configuration, MeterRegistry meters, Clock clock) {
+        this.clock = clock;
+        this.success = outcome(configuration, "success", meters);
+        this.failure = outcome(configuration, "failure", meters);
+    }
+
+    private static OutcomeMeters outcome(String configuration, String status, MeterRegistry meters) {
+        String name = "apiserver." + configuration + ".config.controller.automatic.reload";
+        var tags = Tags.of("status", status, "apiserver_id_hash", serverHash());
+        var seconds = new AtomicLong();
+        Gauge.builder(name + ".last.timestamp.seconds", seconds::get)
+                .description("When the file was last read again")
+                .tags(tags)
+                .strongReference(true)
+                .register(meters);
+        Counter count =
+                Counter.builder(name + "s")
+                        .description("How often a changed file was read again")
+                        .tags(tags)
+                        .register(meters);
+        return new OutcomeMeters(count, seconds);
+    }
+
+    /** Tells servers apart without naming them. */
+    private static String serverHash() {
+        return "sha256:" + Sha256.hex("apiserver-" + HostName.get());
+    }
+
+    @Override
+    public void changed(boolean usable) {
+        OutcomeMeters outcome = usable ? success : failure;
+        outcome.count().increment();
+        outcome.seconds().set(clock.instant().getEpochSecond());
+    }
+}

@@ -1,0 +1,112 @@
+package dev.kaptan.gateway.security;
+
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.authorization.Authorizer.Decision;
+import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
+import dev.kaptan.gateway.audit.AuditFilter;
+import dev.kaptan.gateway.http.RequestContext;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authorization.AuthorizationManager;
+import org.springframework.security.authorization.AuthorizationResult;
+import org.springframework.security.web.DefaultSecurityFilterChain;
+import org.springframework.security.web.FilterChainProxy;
+import org.springframework.security.web.access.ExceptionTranslationFilter;
+import org.springframework.security.web.access.intercept.AuthorizationFilter;
+import org.springframework.security.web.savedrequest.NullRequestCache;
+import org.springframework.security.web.util.matcher.AnyRequestMatcher;
+
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The security filter chain, in the order of upstream's handler chain: authentication,
+ * impersonation, flow control, authorization. It is composed by hand, as each of the filters that
+ * {@code HttpSecurity} adds for browsers would cost every request.
+ */
+public final class SecurityChainFactory {
+
+    private SecurityChainFactory() {}
+
+    /**
+     * @param audit null where nothing is written down
+     * @param flowControl what stands between impersonation and authorization
+     */
+    public static FilterChainProxy of(
+            Supplier<ApiServer> engine,
+            Supplier<List<X509Certificate>> clientAuthorities,
+            AuthenticatorConfig tokens,
+            @Nullable AuditFilter audit,
+            Clock clock,
+            List<Filter> flowControl) {
+        var access = new AuthorizerAdapter(() -> engine.get().authorizer());
+        var translation =
+                new ExceptionTranslationFilter(SecurityErrorResponses::unauthorized, new NullRequestCache());
+        translation.setAccessDeniedHandler(SecurityErrorResponses::forbidden);
+        var authenticators =
+                List.of(
+                        new X509Authenticator(clientAuthorities, clock),
+                        new BearerTokenAuthenticator(withServiceAccounts(tokens, engine, clock)));
+        var filters = new ArrayList<Filter>();
+        if (audit != null) {
+            filters.add(audit);
+        }
+        filters.add(translation);
+        filters.add(
+                new AuthenticationFilter(
+                        authenticators,
+                        tokens.anonymous(),
+                        new AuthenticationFailureThrottle(System::nanoTime, Thread::sleep)));
+        if (audit != null) {
+            filters.add(audit.authenticated());
+        }
+        filters.add(new ImpersonationFilter(access));
+        if (audit != null) {
+            filters.add(audit.impersonated());
+        }
+        filters.addAll(flowControl);
+        filters.add(authorization(new AuthorizerAdapter(() -> noted(engine.get().authorizer()))));
+        var proxy =
+                new FilterChainProxy(
+                        new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE, filters));
+        proxy.setFirewall(new PermissiveHttpFirewall());
+        return proxy;
+    }
+
+    /** Tells the audit log what was decided, and why. */
+    private static Authorizer noted(Authorizer authorizer) {
+        return (user, request) -> {
+            var decision = authorizer.authorize(user, request);
+            boolean allowed = decision instanceof Decision.Allowed;
+            AuditAnnotations.add("authorization.k8s.io/decision", allowed ? "allow" : "forbid");
+            AuditAnnotations.add("authorization.k8s.io/reason", decision.reason());
+            return decision;
+        };
+    }
+
+    private static AuthorizationFilter authorization(AuthorizerAdapter access) {
+        AuthorizationManager<HttpServletRequest> manager =
+                (authentication, request) -> decide(access, request);
+        return new AuthorizationFilter(manager);
+    }
+
+    private static AuthorizationResult decide(AuthorizerAdapter access, HttpServletRequest request) {
+        return access.decide(UserAuthenticationToken.current(), RequestContext.of(request).info());
+    }
+
+    private static List<TokenAuthenticator> withServiceAccounts(
+            AuthenticatorConfig tokens, Supplier<ApiServer> engine, Clock clock) {
+        var all = new ArrayList<>(tokens.own());
+        all.add(new CachingTokenAuthenticator(() -> engine.get().tokens(), clock));
+        all.addAll(tokens.remote());
+        return all;
+    }
+}

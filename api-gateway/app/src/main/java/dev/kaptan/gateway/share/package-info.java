@@ -1,5 +1,0 @@
-/** Divides what is scarce among users; it never looks at what they use it for. */
-@NullMarked
-package dev.kaptan.gateway.share;
-
-import org.jspecify.annotations.NullMarked;

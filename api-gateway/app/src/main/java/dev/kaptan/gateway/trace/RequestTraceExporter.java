@@ -1,0 +1,52 @@
+package dev.kaptan.gateway.trace;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.service.trace.TraceCollector;
+
+import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;
+import io.micrometer.tracing.otel.bridge.OtelTracer;
+import io.opentelemetry.sdk.OpenTelemetrySdk;
+
+import jakarta.servlet.Filter;
+
+import java.time.InstantSource;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Sends traces of requests to a collector. */
+public final class RequestTraceExporter implements AutoCloseable {
+
+    private final OpenTelemetrySdk sdk;
+
+    /**
+     * @param endpoint that takes OTLP over HTTP
+     */
+    public RequestTraceExporter(String endpoint) {
+        this.sdk =
+                new TraceCollector(endpoint)
+                        .sdk("kaptan-gateway")
+                        .addTracerProviderCustomizer(
+                                (provider, _) -> provider.setIdGenerator(FixedTraceIdSampler.FixedIdGenerator.INSTANCE))
+                        .addSamplerCustomizer((sampler, _) -> new FixedTraceIdSampler(sampler))
+                        .build()
+                        .getOpenTelemetrySdk();
+    }
+
+    /**
+     * Stands behind authentication.
+     *
+     * @param users the user of the current thread's request
+     */
+    public Filter filter(Supplier<User> users, InstantSource clock) {
+        var tracer =
+                new OtelTracer(
+                        sdk.getTracer("dev.kaptan"), new OtelCurrentTraceContext(), event -> {});
+        return new RequestTracingFilter(tracer, users, clock);
+    }
+
+    /** Sends what is left, for two seconds at most. */
+    @Override
+    public void close() {
+        sdk.shutdown().join(2, TimeUnit.SECONDS);
+    }
+}

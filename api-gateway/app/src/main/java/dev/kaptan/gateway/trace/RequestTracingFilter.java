@@ -1,0 +1,234 @@
+package dev.kaptan.gateway.trace;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.gateway.http.RequestContext;
+
+import io.micrometer.tracing.Link;
+import io.micrometer.tracing.Span;
+import io.micrometer.tracing.TraceContext;
+import io.micrometer.tracing.Tracer;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.AccessDeniedException;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * Writes a span for each request, once it is over, and one for each of its calls to the store. A
+ * request that makes a Pod begins the Pod's trace. Names, and whose {@code traceparent} is taken
+ * for the parent, are upstream's.
+ */
+final class RequestTracingFilter implements Filter {
+
+    private static final Set<String> TRUSTED = Set.of(User.MASTERS_GROUP, "system:monitoring");
+
+    /** W3C Trace Context, 3.2.2. */
+    private static final Pattern PARENT =
+            Pattern.compile("[0-9a-f]{2}-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})(-.*)?");
+
+    private final Tracer tracer;
+    private final Supplier<User> users;
+    private final InstantSource clock;
+
+    /**
+     * @param users the user of the current thread's request
+     */
+    RequestTracingFilter(Tracer tracer, Supplier<User> users, InstantSource clock) {
+        this.tracer = tracer;
+        this.users = users;
+        this.clock = clock;
+    }
+
+    /** A request that is over. */
+    private record CompletedRequest(
+            HttpServletRequest request,
+            String auditId,
+            int code,
+            Instant start,
+            Instant end,
+            StoreCallRecorder work) {}
+
+    @Override
+    public void doFilter(ServletRequest servlet, ServletResponse answer, FilterChain chain)
+            throws IOException, ServletException {
+        var request = (HttpServletRequest) servlet;
+        var response = (HttpServletResponse) answer;
+        var work = new StoreCallRecorder(clock);
+        Instant start = clock.instant();
+        Throwable thrown = work.during(() -> thrown(chain, request, response));
+        String auditId = response.getHeader("Audit-Id");
+        write(
+                new CompletedRequest(
+                        request,
+                        auditId == null ? "" : auditId,
+                        code(thrown, response),
+                        start,
+                        clock.instant(),
+                        work));
+        switch (thrown) {
+            case null -> {}
+            case IOException e -> throw e;
+            case ServletException e -> throw e;
+            case RuntimeException e -> throw e;
+            case Error e -> throw e;
+            default -> throw new ServletException(thrown);
+        }
+    }
+
+    /** A scope lets one type of exception pass, and a chain has several. */
+    private static @Nullable Throwable thrown(
+            FilterChain chain, HttpServletRequest request, HttpServletResponse response) {
+        try {
+            chain.doFilter(request, response);
+            return null;
+        } catch (IOException | ServletException | RuntimeException | Error e) {
+            return e;
+        }
+    }
+
+    /** Outer filters make answers of exceptions. */
+    private static int code(@Nullable Throwable thrown, HttpServletResponse response) {
+        return switch (thrown) {
+            case null -> response.getStatus();
+            case ServletException e when e.getCause() != null -> code(e.getCause(), response);
+            case ApiException e -> e.code();
+            case AccessDeniedException _ -> HttpServletResponse.SC_FORBIDDEN;
+            default -> HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
+        };
+    }
+
+    private void write(CompletedRequest served) {
+        TraceContext sent = sent(served.request().getHeader("traceparent"));
+        boolean trusted = users.get().groups().stream().anyMatch(TRUSTED::contains);
+        String pod = madePod(served);
+        if (sent != null && trusted) {
+            TraceContext own = write(served, span(served).setParent(sent)::start);
+            if (pod != null) {
+                var first = span(served).setNoParent().addLink(new Link(own));
+                write(served, () -> FixedTraceIdSampler.begin(pod, first::start));
+            }
+            return;
+        }
+        var first = span(served).setNoParent();
+        if (sent != null) {
+            first.addLink(new Link(sent));
+        }
+        write(served, pod == null ? first::start : () -> FixedTraceIdSampler.begin(pod, first::start));
+    }
+
+    private TraceContext write(CompletedRequest served, Supplier<Span> first) {
+        Span span = first.get();
+        if (!span.isNoop()) {
+            for (var call : served.work().calls()) {
+                at(tracer.spanBuilder(), name(call.operation()), call.start())
+                        .setParent(span.context())
+                        .kind(Span.Kind.CLIENT)
+                        .start()
+                        .end(nanos(call.end()), TimeUnit.NANOSECONDS);
+            }
+        }
+        span.end(nanos(served.end()), TimeUnit.NANOSECONDS);
+        return span.context();
+    }
+
+    private Span.Builder span(CompletedRequest served) {
+        var request = served.request();
+        String agent = request.getHeader("User-Agent");
+        return at(
+                        tracer.spanBuilder(),
+                        name(request.getMethod(), RequestContext.of(request).info()),
+                        served.start())
+                .kind(Span.Kind.SERVER)
+                .tag("http.request.method", request.getMethod())
+                .tag("http.response.status_code", served.code())
+                .tag("http.target", request.getRequestURI()) // queries have commands and tokens
+                .tag("user_agent.original", agent == null ? "" : agent)
+                .tag("audit-id", served.auditId());
+    }
+
+    private static Span.Builder at(Span.Builder span, String name, Instant start) {
+        return span.name(name).startTimestamp(nanos(start), TimeUnit.NANOSECONDS);
+    }
+
+    private static long nanos(Instant time) {
+        return TimeUnit.SECONDS.toNanos(time.getEpochSecond()) + time.getNano();
+    }
+
+    /** Upstream's names of the storage layer. */
+    private static String name(String operation) {
+        return switch (operation) {
+            case "create" -> "Create etcd3";
+            case "update" -> "GuaranteedUpdate etcd3";
+            case "delete" -> "Delete etcd3";
+            case "get" -> "Get etcd3";
+            case "list" -> "List etcd3";
+            default -> operation + " etcd3";
+        };
+    }
+
+    /** Without names of objects, so that requests of one kind have one name. */
+    static String name(String method, RequestInfo info) {
+        if (!info.resourceRequest()) {
+            return method;
+        }
+        var name = new StringBuilder(method).append(info.apiGroup().isEmpty() ? " /api" : " /apis");
+        if (!info.apiGroup().isEmpty()) {
+            name.append('/').append(info.apiGroup());
+        }
+        name.append('/').append(info.apiVersion());
+        if (!info.namespace().isEmpty()) {
+            name.append("/namespaces/{:namespace}");
+        }
+        name.append('/').append(info.resource());
+        if (!info.name().isEmpty()) {
+            name.append("/{:name}");
+        }
+        if (!info.subresource().isEmpty()) {
+            name.append('/').append(info.subresource());
+        }
+        return name.toString();
+    }
+
+    private @Nullable TraceContext sent(@Nullable String header) {
+        var parts = PARENT.matcher(header == null ? "" : header);
+        if (!parts.matches()) {
+            return null;
+        }
+        return tracer.traceContextBuilder()
+                .traceId(parts.group(1))
+                .parentId(parts.group(2))
+                .spanId(parts.group(2))
+                .sampled((Integer.parseInt(parts.group(3), 16) & 1) == 1)
+                .build();
+    }
+
+    /** The trace of the Pod that a request has made; null for all others. */
+    private static @Nullable String madePod(CompletedRequest served) {
+        RequestInfo info = RequestContext.of(served.request()).info();
+        byte[] pod = served.work().pod();
+        if (pod == null
+                || served.code() != HttpServletResponse.SC_CREATED
+                || !info.resource().equals("pods")
+                || !info.subresource().isEmpty()) {
+            return null;
+        }
+        return Json.text(Json.parse(pod), "metadata", "uid").replace("-", "");
+    }
+}

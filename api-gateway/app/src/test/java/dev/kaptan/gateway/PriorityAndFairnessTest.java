@@ -1,0 +1,195 @@
+package dev.kaptan.gateway;
+
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Priority and fairness over HTTP, on a server with two seats. */
+class PriorityAndFairnessTest {
+
+    private static final String MAPS = "/api/v1/configmaps";
+    private static final String[] TWO_SEATS = {
+        "--kaptan.gateway.limits.max-requests-inflight=1",
+        "--kaptan.gateway.limits.max-mutating-requests-inflight=1",
+        "--kaptan.gateway.limits.request-timeout=10m"
+    };
+
+    private static final String SCHEMA =
+            """
+            metadata: {name: everybody, uid: schema-1}
+            spec:
+              priorityLevelConfiguration: {name: one}
+              distinguisherMethod: {type: ByUser}
+              rules:
+              - subjects: [{kind: Group, group: {name: "*"}}]
+                resourceRules:
+                - {verbs: ["*"], apiGroups: ["*"], resources: ["*"], clusterScope: true, namespaces: ["*"]}
+            """;
+
+    private static final String QUEUE =
+            "{type: Queue, queuing: {queues: 64, handSize: 6, queueLengthLimit: 50}}";
+
+    @TempDir Path folder;
+
+    private final ScriptedEngine engine = new ScriptedEngine();
+
+    /** Requests are served while it has permits; the user {@code quiet} needs none. */
+    private final Semaphore served = new Semaphore(0);
+
+    private final Semaphore arrived = new Semaphore(0);
+
+    private TestGateway gateway(String limitResponse) throws IOException {
+        var level =
+                """
+                metadata: {name: one, uid: level-1}
+                spec:
+                  type: Limited
+                  limited: {nominalConcurrencyShares: 1, limitResponse: %s}
+                """
+                        .formatted(limitResponse);
+        engine.flowRules =
+                FlowControlRules.of(
+                        List.of(Yaml.parseObject(SCHEMA.getBytes(StandardCharsets.UTF_8))),
+                        List.of(Yaml.parseObject(level.getBytes(StandardCharsets.UTF_8))));
+        engine.on(
+                MAPS,
+                request -> {
+                    arrived.release();
+                    if (!request.user().name().equals("quiet")) {
+                        served.acquireUninterruptibly();
+                    }
+                    return ScriptedEngine.text("served");
+                });
+        return TestGateway.start(folder, config -> engine, TWO_SEATS);
+    }
+
+    private static CompletableFuture<HttpResponse<String>> ask(
+            TestGateway gateway, HttpClient client) {
+        return client.sendAsync(gateway.request(MAPS).build(), BodyHandlers.ofString());
+    }
+
+    @Test
+    void tellsClientsOverTheLimitToComeBack() throws Exception {
+        try (var gateway = gateway("{type: Reject}")) {
+            var client = gateway.admin();
+            var first = ask(gateway, client);
+            var second = ask(gateway, client);
+            arrived.acquire(2);
+            var refused = ask(gateway, client).join();
+            assertThat(refused.statusCode()).isEqualTo(429);
+            assertThat(refused.headers().firstValue("Retry-After")).hasValue("1");
+            assertThat(refused.headers().map())
+                    .containsEntry("x-kubernetes-pf-flowschema-uid", List.of("schema-1"))
+                    .containsEntry("x-kubernetes-pf-prioritylevel-uid", List.of("level-1"));
+            served.release(2);
+            assertThat(List.of(first.join().body(), second.join().body())).containsOnly("served");
+            assertThat(gateway.get(client, "/metrics").body())
+                    .contains(
+                            "apiserver_flowcontrol_rejected_requests_total{flow_schema=\"everybody\"");
+        }
+    }
+
+    @Test
+    void aClientWithOneRequestIsServedBeforeThoseOfALoudOne() throws Exception {
+        try (var gateway = gateway(QUEUE)) {
+            var loud = gateway.clientOf("CN=loud,O=system:masters");
+            var quiet = gateway.clientOf("CN=quiet,O=system:masters");
+            var many = new ArrayList<CompletableFuture<HttpResponse<String>>>();
+            for (int i = 0; i < 40; i++) {
+                many.add(ask(gateway, loud));
+            }
+            arrived.acquire(2);
+            awaitWaiting(gateway, 38);
+            var one = ask(gateway, quiet);
+            awaitWaiting(gateway, 39);
+            // The loud one has six queues at most, and the quiet one's takes its turn among them.
+            served.release(7);
+            assertThat(one.get(30, TimeUnit.SECONDS).body()).isEqualTo("served");
+            served.release(40);
+            assertThat(many).allMatch(each -> each.join().statusCode() == 200);
+        }
+    }
+
+    private static void awaitWaiting(TestGateway gateway, int requests) throws Exception {
+        var line =
+                "apiserver_flowcontrol_current_inqueue_requests{priority_level=\"one\"} "
+                        + requests
+                        + ".0";
+        var admin = gateway.admin();
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+        while (!gateway.get(admin, "/metrics").body().contains(line)) {
+            assertThat(System.nanoTime()).as(line).isLessThan(end);
+            Thread.sleep(20);
+        }
+    }
+
+    @Test
+    void aWatchThatHasBegunTakesNoSeat() throws Exception {
+        try (var gateway = gateway("{type: Reject}")) {
+            served.release(1);
+            var client = gateway.admin();
+            var open = new Semaphore(0);
+            engine.on(
+                    "/api/v1/secrets",
+                    request ->
+                            new ApiResponse.Watch(
+                                    "application/json",
+                                    sink -> {
+                                        sink.flush();
+                                        open.acquire();
+                                    }));
+            for (int i = 0; i < 3; i++) {
+                var watch = gateway.request("/api/v1/secrets?watch=true").build();
+                var answer = client.send(watch, BodyHandlers.ofInputStream());
+                assertThat(answer.statusCode()).isEqualTo(200);
+            }
+            assertThat(ask(gateway, client).join().statusCode()).isEqualTo(200);
+            open.release(3);
+        }
+    }
+
+    @Test
+    void theEnginesOwnRulesExemptAdministratorsAndLimitOthers() throws Exception {
+        try (var gateway = TestGateway.start(folder, ApiServer::start)) {
+            assertThat(level(gateway, gateway.admin())).isEqualTo("exempt");
+            assertThat(level(gateway, gateway.clientOf("CN=alice"))).isEqualTo("global-default");
+        }
+    }
+
+    private static String level(TestGateway gateway, HttpClient client) throws Exception {
+        var uid =
+                gateway.get(client, "/api/v1/namespaces")
+                        .headers()
+                        .firstValue("X-Kubernetes-PF-PriorityLevel-UID");
+        var levels =
+                gateway.get(
+                        gateway.admin(),
+                        "/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations");
+        return Json.parse(levels.body())
+                .path("items")
+                .valueStream()
+                .filter(each -> Json.text(each, "metadata", "uid").equals(uid.orElse("")))
+                .map(each -> Json.text(each, "metadata", "name"))
+                .findFirst()
+                .orElse("none");
+    }
+}

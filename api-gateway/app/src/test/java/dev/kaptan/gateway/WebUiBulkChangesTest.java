@@ -1,0 +1,147 @@
+package dev.kaptan.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Changes of several objects at once through the page, and a node that it drains. */
+class WebUiBulkChangesTest {
+
+    private static final String SETTINGS = "/api/v1/namespaces/default/configmaps";
+    private static final String BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets";
+
+    @TempDir static Path folder;
+    private static WebUiTestCluster cluster;
+
+    @BeforeAll
+    static void start() throws IOException {
+        cluster =
+                new WebUiTestCluster(
+                        folder, "--kaptan.gateway.disabled-admission-plugins=ServiceAccount");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void chosenRowsAreChangedAndOthersAreNot() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            for (var name : new String[] {"one", "two", "three"}) {
+                cluster.create(
+                        SETTINGS, "{\"metadata\": {\"name\": \"%s-%d\"}}".formatted(name, attempt));
+            }
+            browser.open(cluster.invitation());
+            browser.open(cluster.page("/list/core/configmaps"));
+            browser.type("#filter", "-" + attempt);
+            browser.click("td [aria-label=one-%d]".formatted(attempt));
+            browser.click("td [aria-label=two-%d]".formatted(attempt));
+            browser.awaitText("[aria-label=Chosen]", "2 chosen");
+            browser.click("[aria-label=Chosen] button");
+            browser.type("dialog input", "tier=web");
+            browser.click("dialog button.main");
+            browser.type("#filter", " tier=web");
+            browser.awaitText("h1", "2 of");
+
+            browser.click("[aria-label=Chosen] .danger");
+            browser.awaitText("dialog", "The 2 are deleted");
+            browser.click("dialog .danger");
+            browser.awaitText(".list", "Nothing matches.");
+            assertThat(cluster.read(SETTINGS)).doesNotContain("one-" + attempt, "two-" + attempt);
+            // The list may have labelled objects of an attempt that was given up.
+            assertThat(cluster.read(SETTINGS + "/three-" + attempt))
+                    .contains("\"uid\"", "three-" + attempt)
+                    .doesNotContain("tier");
+        });
+    }
+
+    @Test
+    void onlyWhatTheUserMayDoIsOffered() throws Exception {
+        var roles = "/apis/rbac.authorization.k8s.io/v1/";
+        cluster.create(SETTINGS, "{\"metadata\": {\"name\": \"shared\"}}");
+        cluster.create(
+                roles + "clusterroles",
+                """
+                {"metadata": {"name": "labels"}, "rules": [
+                  {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["get", "list", "watch", "patch"]}]}
+                """);
+        cluster.create(
+                roles + "clusterrolebindings",
+                """
+                {"metadata": {"name": "labels"}, "subjects": [{"kind": "User", "name": "bob", "apiGroup": "rbac.authorization.k8s.io"}],
+                 "roleRef": {"kind": "ClusterRole", "name": "labels", "apiGroup": "rbac.authorization.k8s.io"}}
+                """);
+        cluster.visit((browser, attempt) -> {
+            browser.open(cluster.page("/list/core/configmaps"));
+            browser.type("#token", "secret-1");
+            browser.click(".sign-in button");
+            browser.click("td [aria-label=shared]");
+            browser.awaitText("[aria-label=Chosen]", "Label");
+            assertThat(browser.value("document.querySelector('[aria-label=Chosen]').innerText"))
+                    .doesNotContain("Delete");
+        });
+    }
+
+    @Test
+    void aNodeIsDrainedAsFarAsBudgetsAllow() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            var node = "node-" + attempt;
+            cluster.create("/api/v1/nodes", "{\"metadata\": {\"name\": \"%s\"}}".formatted(node));
+            createPod("free", node);
+            createPod("held", node);
+            cluster.create(
+                    BUDGETS,
+                    """
+                    {"metadata": {"name": "%s"}, "spec": {"minAvailable": 1, "selector": {"matchLabels": {"app": "held-%1$s"}}},
+                     "status": {"observedGeneration": 1, "disruptionsAllowed": 0, "currentHealthy": 1, "desiredHealthy": 1, "expectedPods": 1}}
+                    """
+                            .formatted(node));
+            browser.open(cluster.invitation());
+            browser.open(cluster.page("/object/core/nodes/-/" + node));
+            browser.click(".actions button:nth-of-type(2)");
+            browser.awaitText("dialog", "and 2 are moved away");
+            browser.click("dialog button.main");
+            browser.awaitText("dialog", "1 of 2 Pods have left.");
+            browser.awaitText(".held", "violate the pod's disruption budget");
+            assertThat(cluster.read("/api/v1/nodes/" + node)).contains("\"unschedulable\":true");
+
+            cluster.patch(
+                    BUDGETS + "/" + node + "/status", "{\"status\": {\"disruptionsAllowed\": 1}}");
+            browser.awaitText("dialog", "The node is empty.");
+        });
+    }
+
+    /** A Pod that something would bring back elsewhere. */
+    private static void createPod(String name, String node) throws Exception {
+        cluster.create(
+                "/api/v1/namespaces/default/pods",
+                """
+                {"metadata": {"name": "%s-%s", "labels": {"app": "%1$s-%2$s"}, "ownerReferences": [
+                   {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "1", "controller": true}]},
+                 "spec": {"nodeName": "%2$s", "terminationGracePeriodSeconds": 0, "containers": [{"name": "main", "image": "app:1"}]},
+                 "status": %s}
+                """
+                        .formatted(name, node, ShopNamespaceFixture.RUNNING));
+    }
+
+    @Test
+    void portsComeWithCommandsAndAnswersAreText() throws Exception {
+        cluster.create(
+                "/api/v1/namespaces/default/services",
+                "{\"metadata\": {\"name\": \"web\"}, \"spec\": {\"ports\": [{\"port\": 80}]}}");
+        cluster.visit((browser, attempt) -> {
+            browser.open(cluster.invitation());
+            browser.open(cluster.page("/object/core/services/default/web"));
+            browser.awaitText(".ports", "kubectl port-forward -n default service/web 8080:80");
+            browser.click(".ports dd > button");
+            browser.awaitText(".answer", "no endpoints available");
+        });
+    }
+}

@@ -1,0 +1,230 @@
+package dev.kaptan.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * The page on more Pods than it asks for at first. {@code -Dkaptan.page.openings=N} also prints how
+ * long N openings take, {@code -Dkaptan.page.pods=N} with how many Pods.
+ */
+class WebUiManyPodsTest {
+
+    private static final int PODS = Integer.getInteger("kaptan.page.pods", 120);
+    private static final int OPENINGS = Integer.getInteger("kaptan.page.openings", 0);
+    private static final String PATH = "/api/v1/namespaces/default/pods";
+
+    /** Remembers what the page asks for, and holds the second page of the first long list back. */
+    private static final String HOLD =
+            """
+            (() => {
+              const real = window.fetch;
+              window.asked = [];
+              window.fetch = (path, options) => {
+                asked.push(path);
+                return /continue=/.test(path) && !window.cut
+                  ? new Promise((_, fail) => { window.cut = () => fail(new TypeError("cut")); })
+                  : real(path, options);
+              };
+            })()
+            """;
+
+    /** Lets the next request fail. */
+    private static final String CUT =
+            """
+            (() => {
+              const real = window.fetch;
+              window.fetch = () => {
+                window.fetch = real;
+                return Promise.reject(new TypeError("cut"));
+              };
+            })()
+            """;
+
+    /** Answers requests for further pages with these errors first, and remembers all lists. */
+    private static final String TROUBLE =
+            """
+            (() => {
+              const real = window.fetch;
+              const errors = %s;
+              window.asked = [];
+              window.fetch = (path, options) => {
+                const listed = /^.api.v1.namespaces.default.pods(\\?limit=.*)?$/.test(path);
+                if (listed) {
+                  asked.push({ path, at: performance.now() });
+                }
+                if (!listed || !/continue=/.test(path) || !errors.length) {
+                  return real(path, options);
+                }
+                const [status, wait] = errors.shift();
+                const headers = wait ? { "Retry-After": String(wait) } : {};
+                return Promise.resolve(new Response(JSON.stringify({ message: "not now" }), { status, headers }));
+              };
+            })()
+            """;
+
+    @TempDir static Path folder;
+    private static WebUiTestCluster cluster;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster =
+                new WebUiTestCluster(
+                        folder, "--kaptan.gateway.disabled-admission-plugins=ServiceAccount");
+        for (int i = 1; i < PODS; i++) {
+            createPod("pod-" + i, "Running", "\"ready\": true, \"state\": {\"running\": {}}");
+        }
+        createPod(
+                "the-last",
+                "Pending",
+                "\"ready\": false, \"state\": {\"waiting\": {\"reason\": \"ImagePullBackOff\"}}");
+    }
+
+    private static void createPod(String name, String phase, String state)
+            throws IOException, InterruptedException {
+        cluster.create(
+                PATH,
+                """
+                {"metadata": {"name": "%s"}, "spec": {"containers": [{"name": "web", "image": "example.org/web:1"}]},
+                 "status": {"phase": "%s", "containerStatuses": [
+                  {"name": "web", "image": "example.org/web:1", "imageID": "", "restartCount": 0, %s}]}}
+                """
+                        .formatted(name, phase, state));
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void whatIsBrokenShowsBeforeAllPodsAreThereAndABrokenListGoesOn() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            forgetNamespace(browser);
+            browser.open(cluster.invitation());
+            browser.awaitText(".troubles", "cannot be pulled");
+            browser.awaitText(".tiles", PODS - 1 + " running");
+            measure(browser);
+
+            browser.value(HOLD);
+            browser.type("#namespace", "default");
+            browser.awaitText(".tiles", "Pods in default\n" + PODS + "\nLoading…");
+            browser.awaitText(".troubles", "cannot be pulled");
+
+            browser.value("cut()");
+            browser.awaitText(".tiles", PODS - 1 + " running");
+            assertThat(
+                            browser.value(
+                                    "asked.filter(path =>"
+                                            + " /default.pods\\?limit=\\d+$/.test(path)).length"))
+                    .as("lists of Pods that were begun")
+                    .isEqualTo("1");
+
+            browser.open(cluster.page("/list/core/pods"));
+            browser.awaitText(".list h1", "Pods " + PODS);
+            assertThat(Integer.parseInt(browser.value("document.querySelectorAll('tr').length")))
+                    .as("rows of the document")
+                    .isBetween(10, 100);
+        });
+    }
+
+    @Test
+    void aBusyServerIsAskedForTheSamePageWhenItSaid() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            listDuring("[[429, 3], [500]]", browser);
+            assertThat(browser.value("new Set(asked.slice(1).map(({ path }) => path)).size"))
+                    .as("pages after the first")
+                    .isEqualTo("1");
+            assertThat(browser.value("asked.length")).isEqualTo("4");
+            assertThat(browser.value("asked[2].at - asked[1].at > 2900"))
+                    .as("waits for the three seconds of Retry-After")
+                    .isEqualTo("true");
+        });
+    }
+
+    @Test
+    void aListWhoseNextPageHasExpiredIsAskedForAsAWhole() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            listDuring("[[410]]", browser);
+            assertThat(browser.value("asked.map(({ path }) => path.split('?')[1]?.split('=')[0])"))
+                    .isEqualTo("limit,limit,");
+        });
+    }
+
+    private static void listDuring(String errors, HeadlessBrowser browser) throws Exception {
+        forgetNamespace(browser);
+        browser.open(cluster.invitation());
+        browser.awaitText(".tiles", PODS - 1 + " running");
+        browser.value(TROUBLE.formatted(errors));
+        browser.type("#namespace", "default");
+        browser.awaitText(".tiles", "Pods in default\n" + PODS);
+        browser.awaitText(".tiles", PODS - 1 + " running");
+    }
+
+    /** An earlier attempt may have chosen one. */
+    private static void forgetNamespace(HeadlessBrowser browser) throws Exception {
+        browser.open(cluster.page("/"));
+        browser.value("localStorage.clear()");
+        browser.open(URI.create("about:blank"));
+    }
+
+    /** A server that does not answer says nothing about the user's token. */
+    @Test
+    void aMomentWithoutConnectionSignsNobodyOut() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            browser.open(cluster.invitation());
+            browser.awaitText(".tiles", "Pods");
+            var token = browser.value("sessionStorage.getItem('kaptan.token')");
+            browser.value(CUT);
+            browser.settled("import('/ui/sign-in.js').then(({ begin }) => begin())");
+            browser.awaitText(".tiles", "Pods");
+            assertThat(browser.value("sessionStorage.getItem('kaptan.token')")).isEqualTo(token);
+        });
+    }
+
+    /** Until the first numbers are there, and until the page knows all Pods. */
+    private static void measure(HeadlessBrowser browser) throws Exception {
+        for (int i = 0; i < OPENINGS; i++) {
+            browser.open(URI.create("about:blank"));
+            var server = cpu(ProcessHandle.current());
+            var chromium = browser.cpu();
+            browser.open(cluster.page("/"));
+            var shown =
+                    browser.settled(
+                            """
+                            new Promise(done => {
+                              let first;
+                              const look = () => {
+                                const tiles = document.querySelector(".tiles")?.innerText ?? "";
+                                first ??= /Pods/.test(tiles) ? performance.now() : undefined;
+                                if (tiles.includes("%d running")) {
+                                  done(`${Math.round(first)} ms, all after ${Math.round(performance.now())} ms`);
+                                } else {
+                                  requestAnimationFrame(look);
+                                }
+                              };
+                              look();
+                            })
+                            """
+                                    .formatted(PODS - 1));
+            System.out.printf(
+                    "%d Pods: first numbers after %s; CPU: browser %d ms, server %d ms%n",
+                    PODS,
+                    shown,
+                    browser.cpu().minus(chromium).toMillis(),
+                    cpu(ProcessHandle.current()).minus(server).toMillis());
+        }
+    }
+
+    private static Duration cpu(ProcessHandle process) {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.kaptan.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The map of {@link ShopNamespaceFixture}. {@code -Dkaptan.rewrite=pictures} renews the pictures in {@code docs/} on the way.
+ */
+class WebUiMapTest {
+
+    private static final String MARKUP = "<img src=x onerror=document.title='run'>";
+    private static final String RIGHT = "\uE014";
+    private static final String ENTER = "\uE007";
+    private static final String COUNT = "document.querySelectorAll(\"%s\").length";
+    private static final Path DOCS = Path.of("../../docs");
+
+    @TempDir static Path folder;
+    private static WebUiTestCluster cluster;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster =
+                new WebUiTestCluster(
+                        folder, "--kaptan.gateway.disabled-admission-plugins=ServiceAccount");
+        new ShopNamespaceFixture(cluster).open(pictures() ? "configmap \\\"mail\\\" not found" : MARKUP);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    private static boolean pictures() {
+        return "pictures".equals(System.getProperty("kaptan.rewrite"));
+    }
+
+    /** A card of the map, by its kind and the beginning of its title. */
+    private static String card(String kind, String title) {
+        return "[data-card^='%s %s']".formatted(kind, title);
+    }
+
+    private static void picture(HeadlessBrowser browser, String name) throws Exception {
+        if (pictures()) {
+            Files.write(DOCS.resolve(name), browser.picture(1200, 750));
+        }
+    }
+
+    @Test
+    void theMapShowsWhatBelongsTogetherAndWhatIsBroken() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            browser.open(cluster.invitation());
+            browser.awaitText(".troubles", "CrashLoopBackOff");
+            picture(browser, "ui.png");
+            browser.open(cluster.page("/map"));
+            browser.awaitText(".tiles", "shop");
+            browser.click(".tiles button");
+
+            browser.awaitText(card("ReplicaSet", "catalog"), "40/40");
+            browser.awaitText(card("Pod", "40 × catalog"), "Running");
+            browser.awaitText(card("Pod", "2 × checkout"), "CrashLoopBackOff");
+            browser.awaitText(card("Service", "web"), "It leads to 3 × web");
+            browser.awaitText(card("Ingress", "shop"), "It leads to web, checkout");
+            browser.awaitText(card("PersistentVolumeClaim", "3 × data-db"), "used by 3 × db");
+            browser.awaitText(card("Pod", "mailer"), "CreateContainerConfigError");
+            picture(browser, "map.png");
+            cluster.create(
+                    ShopNamespaceFixture.CORE + "pods",
+                    """
+                    {"metadata": {"name": "late-%d"}, "spec": {"containers": [{"name": "main", "image": "late:1"}]}}
+                    """
+                            .formatted(attempt));
+            browser.awaitText(card("Pod", "late-" + attempt), "Pending");
+
+            browser.type(card("Deployment", "web"), RIGHT);
+            browser.type(":focus", ENTER);
+            browser.awaitText(".object h1", "web-7c9d8b6f4");
+            browser.open(cluster.page("/object/core/services/shop/web/map"));
+            browser.awaitText(card("Deployment", "web"), "3/3");
+            assertThat(browser.value(COUNT.formatted(card("Deployment", "checkout"))))
+                    .as("what has nothing to do with the Service")
+                    .isEqualTo("0");
+        });
+    }
+
+    /** On the clusters that {@code map-check.js} makes up. */
+    @Test
+    void noCardCoversAnotherAndEveryPodIsOnOne() throws Exception {
+        var check = Files.readString(Path.of("src/test/resources/ui/map-check.js"));
+        cluster.visit((browser, attempt) -> {
+            browser.open(cluster.page("/"));
+            assertThat(browser.settled(check)).isEqualTo("");
+        });
+    }
+}

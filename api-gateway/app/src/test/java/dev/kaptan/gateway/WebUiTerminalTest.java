@@ -1,0 +1,122 @@
+package dev.kaptan.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+class WebUiTerminalTest {
+
+    private static final String MARKUP = "<img src=x onerror=document.title='run'>";
+    private static final String TERMINAL = ".terminal textarea";
+    private static final String CONTROL = "\uE009";
+    private static final String ENTER = "\uE007";
+    private static final String UP = "\uE013";
+
+    @TempDir static Path folder;
+    private static final FakeShell shell = new FakeShell();
+    private static FakeKubelet agent;
+    private static WebUiTestCluster cluster;
+
+    @BeforeAll
+    static void start() throws Exception {
+        var agents = TestPki.in(Files.createDirectory(folder.resolve("kubelet")), "kubelet-ca");
+        var client = agents.client("CN=kube-apiserver-kubelet-client");
+        agent = new FakeKubelet(agents, "node-1", shell);
+        cluster =
+                new WebUiTestCluster(
+                        folder,
+                        "--kaptan.gateway.disabled-admission-plugins=ServiceAccount",
+                        "--kaptan.gateway.kubelet.certificate=" + client.certificate(),
+                        "--kaptan.gateway.kubelet.key=" + client.key(),
+                        "--kaptan.gateway.kubelet.ca=" + agents.authorityFile());
+        cluster.create(
+                "/api/v1/nodes",
+                """
+                {"metadata": {"name": "node-1"}, "status": {
+                  "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}],
+                  "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}
+                """
+                        .formatted(agent.port()));
+        cluster.create(
+                "/api/v1/namespaces/default/pods",
+                """
+                {"metadata": {"name": "web"}, "spec": {
+                  "nodeName": "node-1", "containers": [{"name": "app", "image": "app:1"}]}}
+                """);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        cluster.close();
+        agent.close();
+    }
+
+    /** By the cases of {@code terminal-check.js}. */
+    @Test
+    void theScreenShowsWhatTerminalsShow() throws Exception {
+        var check = Files.readString(Path.of("src/test/resources/ui/terminal-check.js"));
+        cluster.visit((browser, attempt) -> {
+            browser.open(cluster.page("/"));
+            var faults = browser.settled(check);
+            assertThat(faults).as("%s", browser.log()).isEqualTo("");
+        });
+    }
+
+    @Test
+    void programsInContainersHaveATerminal() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            browser.open(cluster.invitation());
+            browser.awaitText(".overview", "Overview");
+            browser.open(cluster.page("/object/core/pods/default/web/shell"));
+            browser.awaitText(".terminal", "$");
+            shell.awaitReceived("4:{\"Width\":");
+            assertThat(agent.requestHeads)
+                    .as("the shell ends with its page")
+                    .anyMatch(head -> head.contains("&tty=1&") && head.contains("&hangUp=1 "));
+
+            browser.type(TERMINAL, "vi" + ENTER + UP);
+            shell.awaitReceived("0:v0:i0:\r0:\u001b[A");
+            shell.write("\u001b[?1049h\u001b[?1h\u001b[H\u001b[31m" + MARKUP);
+            browser.awaitText(".terminal .now span", MARKUP);
+            browser.type(TERMINAL, UP);
+            shell.awaitReceived("0:\u001bOA");
+
+            var size = browser.value("document.querySelectorAll('.terminal .now .row').length");
+            shell.awaitReceived("\"Height\":" + size + "}");
+            browser.picture(900, 700);
+            browser.awaitValue(
+                    "document.querySelectorAll('.terminal .now .row').length < " + size, "true");
+            var smaller = browser.value("document.querySelectorAll('.terminal .now .row').length");
+            shell.awaitReceived("\"Height\":" + smaller + "}");
+            browser.picture(1200, 1600);
+
+            keepsLittleOfALongOutput(browser);
+
+            browser.type(TERMINAL, CONTROL + ENTER);
+            assertThat(browser.value("document.activeElement.tagName")).isEqualTo("BUTTON");
+            browser.open(cluster.page("/list/core/pods"));
+            shell.awaitReceived(FakeShell.END);
+        });
+    }
+
+    /** The program asks what the terminal is in each of its lines, and reads no answer. */
+    private static void keepsLittleOfALongOutput(HeadlessBrowser browser) throws Exception {
+        shell.write("\u001b[?1049l\u001b[0m");
+        for (int i = 0; i < 20; i++) {
+            shell.write("\u001b[32mgreen\u001b[m line\u001b[c\r\n".repeat(1000));
+        }
+        shell.write("the end");
+        browser.awaitText(".terminal .now", "the end");
+        browser.awaitText(".terminal .past", "green line");
+        var rows = "document.querySelectorAll('.terminal .past .row').length";
+        browser.awaitValue(rows, "2000");
+        browser.type(TERMINAL, CONTROL + "c");
+        shell.awaitReceived("0:\u0003");
+    }
+}

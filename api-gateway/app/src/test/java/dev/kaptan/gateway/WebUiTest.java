@@ -1,0 +1,219 @@
+package dev.kaptan.gateway;
+
+import dev.kaptan.api.model.json.Json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+class WebUiTest {
+
+    private static final Pattern IMPORT = Pattern.compile("from \"\\./([^\"]+)\"");
+    private static final Pattern PRELOADED =
+            Pattern.compile("(?:modulepreload\" href|module\" src)=\"([^\"]+)\"");
+    private static final String MARKUP = "<img src=x onerror=document.title='run'>";
+
+    @TempDir static Path folder;
+    private static WebUiTestCluster cluster;
+    private static TestGateway gateway;
+    private static HttpClient stranger;
+
+    @BeforeAll
+    static void start() throws IOException {
+        cluster =
+                new WebUiTestCluster(
+                        folder, "--kaptan.gateway.disabled-admission-plugins=ServiceAccount");
+        gateway = cluster.gateway;
+        stranger = cluster.stranger;
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void everybodyMayReadTheFilesOfThePageAndNoSiteMayFrameIt() throws Exception {
+        var files = new ArrayDeque<>(List.of("", "main.js", "style.css", "icon.svg", "hooks.js"));
+        files.addAll(List.of("preact.js", "htm.js"));
+        var seen = new TreeSet<String>();
+        while (!files.isEmpty()) {
+            var file = files.pop();
+            if (seen.add(file)) {
+                var answer = gateway.get(stranger, "/ui/" + file);
+                assertThat(answer.statusCode()).as(file).isEqualTo(200);
+                assertThat(answer.headers().firstValue("Content-Security-Policy"))
+                        .get()
+                        .asString()
+                        .contains("frame-ancestors 'none'")
+                        .doesNotContain("unsafe");
+                IMPORT.matcher(answer.body()).results().forEach(found -> files.add(found.group(1)));
+            }
+        }
+        assertThat(seen).contains("overview.js", "turkish.js");
+        var page = gateway.get(stranger, "/ui/").body();
+        assertThat(PRELOADED.matcher(page).results().map(found -> found.group(1)))
+                .as("scripts that the browser reads at once, not one after the other")
+                .containsExactlyInAnyOrderElementsOf(
+                        seen.stream().filter(file -> file.endsWith(".js")).toList());
+        assertThat(gateway.get(stranger, "/ui/page.html").statusCode()).isEqualTo(404);
+        assertThat(gateway.get(stranger, "/ui/..%2Fswagger%2Fpage.js").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aCodeIsForUsersWithACertificateAndTheRight() throws Exception {
+        var token =
+                WebUiTestCluster.secret(
+                        "token", cluster.post(stranger, "/ui/session", cluster.newCode()));
+        var withToken = cluster.post(stranger, "/ui/codes", token);
+        assertThat(withToken.statusCode()).isEqualTo(400);
+        assertThat(withToken.body()).contains("sign in with your token");
+        assertThat(cluster.post(gateway.clientOf("CN=bob"), "/ui/codes", null).statusCode())
+                .isEqualTo(403);
+        assertThat(cluster.post(stranger, "/ui/codes", null).statusCode()).isEqualTo(403);
+        var inAnothersName =
+                gateway.request("/ui/codes")
+                        .header("Impersonate-User", "ada")
+                        .header("Impersonate-Group", "system:masters")
+                        .POST(BodyPublishers.noBody())
+                        .build();
+        assertThat(cluster.admin().send(inAnothersName, BodyHandlers.discarding()).statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void aCodeSignsInOnceAndUntilSignOut() throws Exception {
+        var code = cluster.newCode();
+        var begun = cluster.post(stranger, "/ui/session", code);
+        assertThat(begun.headers().firstValue("Cache-Control")).hasValue("no-store");
+        assertThat(cluster.post(stranger, "/ui/session", code).statusCode()).isEqualTo(410);
+        var bearer = "Bearer " + WebUiTestCluster.secret("token", begun);
+        assertThat(namespaces(bearer)).isEqualTo(200);
+        endSession(bearer);
+        assertThat(namespaces(bearer)).isEqualTo(401);
+    }
+
+    private static int namespaces(String bearer) throws Exception {
+        return gateway.get(stranger, "/api/v1/namespaces", "Authorization", bearer).statusCode();
+    }
+
+    private static void endSession(String bearer) throws Exception {
+        var end = gateway.request("/ui/session").header("Authorization", bearer).DELETE().build();
+        assertThat(stranger.send(end, BodyHandlers.discarding()).statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void thePageSaysWhatIsBrokenCatchesUpAndSignsOut() throws Exception {
+        createPod("shop", MARKUP);
+        cluster.create(
+                "/apis/rbac.authorization.k8s.io/v1/clusterroles",
+                Json.object().set("metadata", Json.object().put("name", MARKUP)).toString());
+        cluster.create(
+                "/api/v1/namespaces/default/events",
+                """
+                {"metadata": {"name": "odd"}, "type": "Warning", "reason": "Odd", "message": "about nothing"}
+                """);
+        cluster.visit(WebUiTest::lookAtTheCluster);
+    }
+
+    private static void lookAtTheCluster(HeadlessBrowser browser, int attempt) throws Exception {
+        browser.open(cluster.invitation());
+        browser.awaitText(".troubles", "The image registry.example/shop:1 cannot be pulled");
+        browser.awaitText(".troubles", MARKUP);
+        browser.awaitText(".warnings", "about nothing");
+
+        cluster.cutConnections();
+        createPod("late-" + attempt, "no such host");
+        browser.awaitText(".troubles", "late-" + attempt);
+
+        browser.open(cluster.page("/list/rbac.authorization.k8s.io/clusterroles"));
+        browser.type("#filter", "onerror");
+        browser.awaitText(".grid td a", MARKUP);
+
+        browser.click(".grid td a");
+        browser.awaitText(".object", "Summary");
+
+        changeSettings(browser, "settings-" + attempt);
+
+        endSession("Bearer " + browser.value("sessionStorage.getItem('kaptan.token')"));
+        browser.open(cluster.page("/list/core/services"));
+        browser.awaitText(".notice", "Your sign-in has expired.");
+
+        explainsTroubles(browser);
+        findsKindsBesideOddResources(browser);
+    }
+
+    private static void findsKindsBesideOddResources(HeadlessBrowser browser) throws Exception {
+        var found =
+                browser.settled(
+                        """
+                        import("/ui/kinds.js").then(({ kindsOf }) => [...kindsOf([{ items: [{
+                          metadata: { name: "a.example" },
+                          versions: [{ version: "v1", resources: [
+                            { resource: "version", responseKind: { kind: "" }, scope: "Cluster" },
+                            { resource: "boats", responseKind: { kind: "Boat" }, scope: "Cluster", verbs: ["list"] },
+                          ] }],
+                        }] }]).keys()])
+                        """);
+        assertThat(found).isEqualTo("a.example/boats");
+    }
+
+    /** In the words of {@code troubles.json}. */
+    private static void explainsTroubles(HeadlessBrowser browser) throws Exception {
+        var cases = Files.readString(Path.of("src/test/resources/ui/troubles.json"));
+        var wrong =
+                browser.settled(
+                        """
+                        import("/ui/trouble.js").then(({ explain }) => JSON.stringify(%s
+                          .map(({ kind, object, events = [], says }) => {
+                            const found = explain({ id: kind }, object, events);
+                            return { says, found: found.map(({ reason, text }) => `${reason}: ${text}`) };
+                          })
+                          .filter(({ says, found }) => String(says) !== String(found))))
+                        """
+                                .formatted(cases));
+        assertThat(wrong).isEqualTo("[]");
+    }
+
+    /** The page shows what the server would change before it changes anything. */
+    private static void changeSettings(HeadlessBrowser browser, String name) throws Exception {
+        var path = "/api/v1/namespaces/default/configmaps";
+        cluster.create(path, "{\"metadata\": {\"name\": \"%s\"}}".formatted(name));
+        browser.open(cluster.page("/object/core/configmaps/default/" + name + "/yaml"));
+        browser.awaitText(".yaml .code", "kind: ConfigMap");
+        browser.click(".yaml button");
+        browser.type(".yaml textarea", "\ndata: {colour: blue}\n");
+        browser.click(".yaml button.main");
+        browser.awaitText(".diff .added", "data:");
+        assertThat(cluster.read(path + "/" + name)).doesNotContain("blue");
+        browser.click(".yaml button.main");
+        browser.awaitText(".yaml .code:not(.diff)", "blue");
+        assertThat(cluster.read(path + "/" + name)).contains("blue");
+    }
+
+    private static void createPod(String name, String message) throws Exception {
+        cluster.create(
+                "/api/v1/namespaces/default/pods",
+                """
+                {"metadata": {"name": "%s"}, "spec": {"containers": [{"name": "web", "image": "registry.example/%1$s:1"}]},
+                 "status": {"phase": "Pending", "containerStatuses": [
+                  {"name": "web", "image": "registry.example/%1$s:1", "imageID": "", "ready": false, "restartCount": 0,
+                   "state": {"waiting": {"reason": "ImagePullBackOff", "message": "%2$s"}}}]}}
+                """
+                        .formatted(name, message));
+    }
+}

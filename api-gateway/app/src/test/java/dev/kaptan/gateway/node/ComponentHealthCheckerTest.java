@@ -1,0 +1,64 @@
+package dev.kaptan.gateway.node;
+
+import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader.ComponentCheckResult;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Map;
+
+class ComponentHealthCheckerTest {
+
+    private static HttpServer answering(int code, String text) throws IOException {
+        var server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/healthz",
+                exchange -> {
+                    try (exchange) {
+                        var body = text.getBytes();
+                        exchange.sendResponseHeaders(code, body.length);
+                        exchange.getResponseBody().write(body);
+                    }
+                });
+        server.start();
+        return server;
+    }
+
+    private static URI page(int port) {
+        return URI.create("http://127.0.0.1:" + port + "/healthz");
+    }
+
+    @Test
+    void tellsWhatTheComponentsSayAndWhichAreSilent() throws IOException {
+        var well = answering(200, "{\"status\":\"UP\"}");
+        var ill = answering(503, "no leader");
+        var gone = answering(200, "");
+        gone.stop(0);
+        try {
+            var health =
+                    new ComponentHealthChecker(
+                            Map.of(
+                                    "well", page(well.getAddress().getPort()),
+                                    "ill", page(ill.getAddress().getPort()),
+                                    "gone", page(gone.getAddress().getPort())));
+            assertThat(health.read())
+                    .contains(
+                            new ComponentCheckResult("well", true, "ok"),
+                            new ComponentCheckResult("ill", false, "no leader"))
+                    .hasSize(3)
+                    .anyMatch(each -> !each.healthy() && each.answer().startsWith("Get \"http:"));
+        } finally {
+            well.stop(0);
+            ill.stop(0);
+        }
+        assertThat(new ComponentHealthChecker(Map.of()).read()).isEmpty();
+    }
+}

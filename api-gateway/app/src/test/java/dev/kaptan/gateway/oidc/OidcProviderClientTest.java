@@ -1,0 +1,95 @@
+package dev.kaptan.gateway.oidc;
+
+import dev.kaptan.gateway.FakeHttpProxy;
+import dev.kaptan.gateway.TestPki;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.net.URI;
+import java.net.http.HttpTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+
+class OidcProviderClientTest {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** Whose name no DNS of the company knows. */
+    @Test
+    void reachesAProviderThroughTheProxyOfACompany(@TempDir Path folder) throws Exception {
+        var authority = TestPki.in(folder, "login");
+        var server = authority.httpsServer("login", "login.example.test");
+        server.createContext(
+                "/keys",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, 2);
+                    exchange.getResponseBody().write("{}".getBytes(UTF_8));
+                    exchange.close();
+                });
+        server.start();
+        try (var proxy = new FakeHttpProxy(server.getAddress().getPort())) {
+            var documents =
+                    OidcProviderClient.of(Files.readString(authority.authorityFile()), proxy.proxies());
+            assertThat(patiently(documents, URI.create("https://login.example.test/keys")))
+                    .asString()
+                    .isEqualTo("{}");
+            assertThat(proxy.connections).containsOnly("login.example.test:443");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    /** The client gives up after seconds, which a busy machine may need for its first call. */
+    private static byte[] patiently(JwksCache.DocumentFetcher documents, URI uri) throws Exception {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                return documents.get(uri);
+            } catch (HttpTimeoutException busy) {
+                if (System.nanoTime() > end) {
+                    throw busy;
+                }
+            }
+        }
+    }
+
+    /** Nobody else could ask for new keys meanwhile. */
+    @Test
+    @Timeout(300)
+    void waitsNoLongerForAnAnswerThatHasBegun(@TempDir Path folder) throws Exception {
+        var authority = TestPki.in(folder, "login");
+        var server = authority.httpsServer("login", "localhost");
+        var over = new CountDownLatch(1);
+        server.createContext(
+                "/",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, 2);
+                    exchange.getResponseBody().write('{');
+                    exchange.getResponseBody().flush();
+                    try {
+                        over.await();
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                    exchange.close();
+                });
+        server.start();
+        try {
+            var uri = URI.create("https://127.0.0.1:" + server.getAddress().getPort() + "/keys");
+            var documents = OidcProviderClient.of(Files.readString(authority.authorityFile()));
+            assertThatThrownBy(() -> documents.get(uri)).isInstanceOf(HttpTimeoutException.class);
+        } finally {
+            over.countDown();
+            server.stop(0);
+        }
+    }
+}

@@ -1,0 +1,435 @@
+package dev.kaptan.api.engine;
+
+import dev.kaptan.api.engine.admission.AdmissionChain;
+import dev.kaptan.api.engine.admission.CertificateRequester;
+import dev.kaptan.api.engine.admission.DefaultIngressClass;
+import dev.kaptan.api.engine.admission.DefaultStorageClass;
+import dev.kaptan.api.engine.admission.DefaultTolerationSeconds;
+import dev.kaptan.api.engine.admission.NamespaceLifecycle;
+import dev.kaptan.api.engine.admission.NodeRestriction;
+import dev.kaptan.api.engine.admission.OwnerReferencesPermissionEnforcement;
+import dev.kaptan.api.engine.admission.PersistentVolumeClaimResize;
+import dev.kaptan.api.engine.admission.PodResizeValidator;
+import dev.kaptan.api.engine.admission.PodSecurityAdmission;
+import dev.kaptan.api.engine.admission.PriorityAdmission;
+import dev.kaptan.api.engine.admission.RuntimeClassAdmission;
+import dev.kaptan.api.engine.admission.ServiceAccountAdmission;
+import dev.kaptan.api.engine.admission.StorageObjectInUseProtection;
+import dev.kaptan.api.engine.admission.TaintNodesByCondition;
+import dev.kaptan.api.engine.admission.certificate.CertificateApproval;
+import dev.kaptan.api.engine.admission.certificate.CertificateSigning;
+import dev.kaptan.api.engine.admission.certificate.CertificateSubjectRestriction;
+import dev.kaptan.api.engine.admission.certificate.ConditionTimes;
+import dev.kaptan.api.engine.admission.certificate.Pkcs10Validator;
+import dev.kaptan.api.engine.admission.device.DeviceRules;
+import dev.kaptan.api.engine.admission.limitrange.LimitRanger;
+import dev.kaptan.api.engine.admission.policy.MutatingPolicyAdmission;
+import dev.kaptan.api.engine.admission.policy.ValidatingPolicyAdmission;
+import dev.kaptan.api.engine.admission.quota.ResourceQuotaAdmission;
+import dev.kaptan.api.engine.admission.webhook.AdmissionWebhookInvoker;
+import dev.kaptan.api.engine.admission.webhook.MutatingAdmissionWebhook;
+import dev.kaptan.api.engine.admission.webhook.ValidatingAdmissionWebhook;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
+import dev.kaptan.api.engine.authentication.token.BootstrapTokenAuthenticator;
+import dev.kaptan.api.engine.authentication.token.OidcDiscoveryHandler;
+import dev.kaptan.api.engine.authentication.token.ServiceAccountTokens;
+import dev.kaptan.api.engine.authentication.token.TokenKeys;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.authorization.PermissionChecker;
+import dev.kaptan.api.engine.authorization.UnionAuthorizer;
+import dev.kaptan.api.engine.authorization.explain.AccessExplainer;
+import dev.kaptan.api.engine.authorization.node.NodeAuthorizer;
+import dev.kaptan.api.engine.authorization.rbac.RbacAuthorizer;
+import dev.kaptan.api.engine.authorization.rbac.RoleEscalation;
+import dev.kaptan.api.engine.authorization.review.ReviewHandler;
+import dev.kaptan.api.engine.bootstrap.BootstrapObjectRestorer;
+import dev.kaptan.api.engine.bootstrap.ClusterBootstrap;
+import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
+import dev.kaptan.api.engine.endpoints.discovery.HealthChecks;
+import dev.kaptan.api.engine.endpoints.discovery.NonResourceHandler;
+import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
+import dev.kaptan.api.engine.endpoints.flowcontrol.FlowRulesCache;
+import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.extension.aggregation.ApiAggregator;
+import dev.kaptan.api.engine.extension.crd.ConversionWebhookFactory;
+import dev.kaptan.api.engine.extension.crd.CrdController;
+import dev.kaptan.api.engine.extension.crd.TerminatingCrdAdmission;
+import dev.kaptan.api.engine.extension.webhook.WebhookEndpointResolver;
+import dev.kaptan.api.engine.registry.ResourceRegistry;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.componentstatus.ComponentStatusHandler;
+import dev.kaptan.api.engine.registry.metrics.MetricsApi;
+import dev.kaptan.api.engine.registry.metrics.MetricsKinds;
+import dev.kaptan.api.engine.registry.read.GetHandler;
+import dev.kaptan.api.engine.registry.read.ListHandler;
+import dev.kaptan.api.engine.registry.read.WatchHandler;
+import dev.kaptan.api.engine.registry.service.ServiceAllocator;
+import dev.kaptan.api.engine.registry.service.ServiceAllocator.NodePortRange;
+import dev.kaptan.api.engine.registry.service.ServiceIpRange;
+import dev.kaptan.api.engine.registry.subresource.BindingSubresource;
+import dev.kaptan.api.engine.registry.subresource.ConnectAdmission;
+import dev.kaptan.api.engine.registry.subresource.EvictionSubresource;
+import dev.kaptan.api.engine.registry.subresource.FinalizeSubresource;
+import dev.kaptan.api.engine.registry.subresource.PodStreams;
+import dev.kaptan.api.engine.registry.subresource.ProxySubresource;
+import dev.kaptan.api.engine.registry.subresource.ScaleSubresource;
+import dev.kaptan.api.engine.registry.subresource.SubresourceDispatcher;
+import dev.kaptan.api.engine.registry.subresource.TokenSubresource;
+import dev.kaptan.api.engine.registry.write.CreateHandler;
+import dev.kaptan.api.engine.registry.write.DeleteCollectionHandler;
+import dev.kaptan.api.engine.registry.write.DeleteHandler;
+import dev.kaptan.api.engine.registry.write.ObjectDeletion;
+import dev.kaptan.api.engine.registry.write.PatchHandler;
+import dev.kaptan.api.engine.registry.write.UpdateHandler;
+import dev.kaptan.api.engine.registry.write.WritePipeline;
+import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.builtin.cluster.CertificateSigningRequestStrategy;
+import dev.kaptan.api.model.builtin.extension.CrdStrategy;
+import dev.kaptan.api.model.custom.CrdValidator;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.Kinds;
+import dev.kaptan.api.model.rule.ValidationRuleCompiler;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.cel.CustomResourceRules;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The parts put together; what each does stands in its package. */
+final class ApiServerEngine implements ApiServer {
+
+    private static final int RETRY_AFTER_SECONDS = 1;
+
+    private static final ValidationRuleCompiler RULES = new CustomResourceRules();
+
+    private final ResourceRegistry registry;
+
+    /** Those of every cluster, which the parts below rely on; they never change. */
+    private final ServedResources resources;
+
+    private final HealthChecks health;
+    private final NonResourceHandler documents;
+    private final WatchHandler watches;
+    private final ResourceRequestDispatcher requests;
+    private final RbacAuthorizer roles;
+    private final Authorizer authorizer;
+    private final FlowRulesCache flows;
+    private final ServiceAccountTokens tokens;
+    private final TokenAuthenticator ownTokens;
+    private final OidcDiscoveryHandler issuer;
+    private final ServiceIpRange range;
+    private final ServiceAllocator services;
+    private final ClusterBootstrap bootstrap;
+    private @Nullable BootstrapObjectRestorer restorer;
+    private final CrdController definitions;
+    private final ApiAggregator aggregation;
+    private final ApiServerConfig config;
+
+    /** Whether everything is there that a cluster has from the start. */
+    private volatile boolean serving;
+
+    private ApiServerEngine(ApiServerConfig config) {
+        this.config = config;
+        this.registry = new ResourceRegistry(builtInKinds(), config.store(), config.storedValues());
+        this.resources = registry.current();
+        this.health = new HealthChecks(config.store(), config.storedValues(), resources::cold);
+        this.roles = new RbacAuthorizer(resources);
+        this.flows = new FlowRulesCache(resources);
+        var nodes = new NodeAuthorizer(resources, request -> roles.allows("system:node", request));
+        this.authorizer = new UnionAuthorizer(config.authorizers().of(nodes, roles));
+        var keys = config.serviceAccounts();
+        var tokenKeys = new TokenKeys(keys.signing(), keys.verification());
+        this.tokens = new ServiceAccountTokens(resources, tokenKeys, keys.issuer(), config.clock());
+        this.ownTokens =
+                TokenAuthenticator.union(
+                        List.of(ofServer(new BootstrapTokenAuthenticator(resources, config.clock())), tokens));
+        this.issuer = new OidcDiscoveryHandler(tokenKeys, keys.issuer());
+        this.range = ServiceIpRange.parse(config.serviceCidr());
+        this.services = services(config, resources, range);
+        var admission = admission();
+        var pipeline =
+                new WritePipeline(
+                        new PermissionChecker(authorizer),
+                        admission,
+                        services,
+                        config.clock(),
+                        config.random());
+        var deletion = new ObjectDeletion(admission, services, config.clock());
+        this.watches = new WatchHandler(config.clock(), config.random());
+        this.requests = requests(pipeline, deletion, admission);
+        this.bootstrap =
+                new ClusterBootstrap(
+                        resources,
+                        pipeline,
+                        config.store(),
+                        range,
+                        config.advertiseAddress(),
+                        config.advertisePort(),
+                        config.hostLocal(),
+                        config.clock());
+        this.aggregation =
+                new ApiAggregator(
+                        registry, pipeline, deletion, config.extensions().caller(), config.clock());
+        this.documents =
+                new NonResourceHandler(
+                        () -> registry.current().kinds(),
+                        aggregation::versions,
+                        health,
+                        config.advertiseAddress() + ":" + config.advertisePort());
+        this.definitions =
+                CrdController.of(
+                        registry,
+                        pipeline,
+                        deletion,
+                        RULES,
+                        new ConversionWebhookFactory(
+                                new WebhookEndpointResolver(resources),
+                                config.webhooks(),
+                                config.random()),
+                        config.clock());
+    }
+
+    /**
+     * Definitions are checked with the rules of their schemas, and certificate requests with the
+     * keys that signed them; the model can read neither.
+     */
+    private static Kinds builtInKinds() {
+        var definitions = new CrdStrategy(new CrdValidator(RULES));
+        var requests = new CertificateSigningRequestStrategy(Pkcs10Validator::objection);
+        var kinds = new ArrayList<Kind>();
+        for (Kind kind : BuiltInKinds.kinds().all()) {
+            kinds.add(
+                    switch (kind.strategy()) {
+                        case CrdStrategy own -> kind.with(definitions);
+                        case CertificateSigningRequestStrategy own -> kind.with(requests);
+                        default -> kind;
+                    });
+        }
+        kinds.addAll(MetricsKinds.all(RULES));
+        return new Kinds(kinds);
+    }
+
+    static ApiServer start(ApiServerConfig config) {
+        config.store().currentRevision();
+        var engine = new ApiServerEngine(config);
+        try {
+            engine.bringUp();
+            return engine;
+        } catch (RuntimeException e) {
+            engine.close();
+            throw e;
+        }
+    }
+
+    private void bringUp() {
+        resources.warmUp();
+        bootstrap.run(config.extensions().authentication());
+        services.repair();
+        definitions.start();
+        aggregation.start();
+        restorer = bootstrap.restore(config.extensions().authentication(), services::repair);
+        serving = true;
+    }
+
+    private static ServiceAllocator services(
+            ApiServerConfig config, ServedResources resources, ServiceIpRange range) {
+        var ports = config.nodePorts();
+        return new ServiceAllocator(
+                config.store(),
+                resources,
+                range,
+                new NodePortRange(ports.first(), ports.last()),
+                config.clock(),
+                config.random());
+    }
+
+    private TokenAuthenticator ofServer(TokenAuthenticator agnostic) {
+        return TokenAuthenticator.ofServer(tokens.issuer(), agnostic);
+    }
+
+    private ResourceRequestDispatcher requests(
+            WritePipeline pipeline, ObjectDeletion deletion, AdmissionChain admission) {
+        var encoder = new ResponseEncoder(config.clock());
+        var authenticators = new ArrayList<>(List.of(ownTokens));
+        config.tokenAuthenticators().forEach(each -> authenticators.add(ofServer(each)));
+        return new ResourceRequestDispatcher(
+                registry,
+                new GetHandler(encoder),
+                new ListHandler(encoder, config.clock()),
+                watches,
+                new CreateHandler(pipeline, encoder),
+                new UpdateHandler(pipeline, encoder),
+                new PatchHandler(pipeline, encoder, config.clock()),
+                new DeleteHandler(deletion, encoder),
+                new DeleteCollectionHandler(deletion, encoder),
+                subresources(pipeline, deletion, admission, encoder),
+                new ReviewHandler(authorizer, roles, TokenAuthenticator.union(authenticators)),
+                new MetricsApi(resources, config.usage(), config.clock()),
+                new ComponentStatusHandler(health::storeFailure, config.components(), encoder));
+    }
+
+    /** The built-in plug-ins stand in upstream's order ({@code AllOrderedPlugins}). */
+    private AdmissionChain admission() {
+        var hooks =
+                new AdmissionWebhookInvoker(
+                        new WebhookEndpointResolver(resources),
+                        config.webhooks(),
+                        config.random(),
+                        () -> serving);
+        return AdmissionChain.of(
+                config.admission(),
+                List.of(
+                        new NamespaceLifecycle(resources, config.clock()),
+                        new LimitRanger(resources),
+                        new ServiceAccountAdmission(resources, config.random()),
+                        new NodeRestriction(resources),
+                        new TaintNodesByCondition(),
+                        new PodSecurityAdmission(resources, config.admission().podSecurity()),
+                        new PriorityAdmission(resources),
+                        new DefaultTolerationSeconds(),
+                        new DefaultStorageClass(resources),
+                        new StorageObjectInUseProtection(),
+                        new OwnerReferencesPermissionEnforcement(registry, authorizer),
+                        new PersistentVolumeClaimResize(resources),
+                        new PodResizeValidator(resources),
+                        new RuntimeClassAdmission(registry),
+                        new CertificateApproval(authorizer),
+                        new CertificateSigning(authorizer),
+                        new CertificateSubjectRestriction(),
+                        new DefaultIngressClass(resources),
+                        new MutatingPolicyAdmission(registry, authorizer, () -> serving),
+                        new MutatingAdmissionWebhook(registry, authorizer, hooks),
+                        new ValidatingPolicyAdmission(registry, authorizer, () -> serving),
+                        new ValidatingAdmissionWebhook(registry, authorizer, hooks),
+                        new ResourceQuotaAdmission(resources, config.clock())),
+                List.of(
+                        new CertificateRequester(),
+                        new ConditionTimes(config.clock()),
+                        new RoleEscalation(roles),
+                        new DeviceRules(resources),
+                        new TerminatingCrdAdmission(name -> definitions.isTerminating(name))));
+    }
+
+    private SubresourceDispatcher subresources(
+            WritePipeline pipeline,
+            ObjectDeletion deletion,
+            AdmissionChain admission,
+            ResponseEncoder encoder) {
+        return new SubresourceDispatcher(
+                new ScaleSubresource(resources, pipeline, encoder, config.clock()),
+                new BindingSubresource(resources, admission, pipeline, config.clock()),
+                new EvictionSubresource(resources, admission, deletion, config.clock()),
+                new FinalizeSubresource(pipeline, encoder),
+                new TokenSubresource(resources, tokens, admission, config.clock(), config.random()),
+                new ConnectAdmission(admission),
+                new PodStreams(resources, new PermissionChecker(authorizer)),
+                new ProxySubresource(resources));
+    }
+
+    @Override
+    public ApiResponse serve(ApiRequest request) {
+        try {
+            ApiResponse remote = aggregation.answer(request.info());
+            if (remote != null) {
+                return remote;
+            }
+            awaitDefinitions(request.info());
+            return request.info().resourceRequest() ? requests.serve(request) : document(request);
+        } catch (StoreException e) {
+            throw unanswered(request, e);
+        }
+    }
+
+    /** A client that saw a CRD Established on any server finds its resource on this one, too. */
+    private void awaitDefinitions(RequestInfo info) {
+        if (info.resourceRequest()) {
+            if (registry.current().find(info.apiGroup(), info.apiVersion(), info.resource()) == null
+                    && isCustomGroup(info.apiGroup())) {
+                definitions.awaitServed(info.resource() + "." + info.apiGroup());
+            }
+            return;
+        }
+        String[] parts = info.path().split("/", -1);
+        if (parts.length > 1
+                && parts[1].equals("apis")
+                && (parts.length == 2 || parts[2].isEmpty() || isCustomGroup(parts[2]))) {
+            definitions.awaitAllServed();
+        }
+    }
+
+    /** The group of a CRD has a dot. */
+    private boolean isCustomGroup(String group) {
+        return group.contains(".") && resources.kinds().versions(group).isEmpty();
+    }
+
+    private ApiResponse document(ApiRequest request) {
+        String path = request.info().path();
+        if (path.equals(AccessExplainer.PATH)) {
+            return new AccessExplainer(authorizer, roles, registry, requests::serve).serve(request);
+        }
+        return OidcDiscoveryHandler.answers(path) ? issuer.serve(path) : documents.serve(request);
+    }
+
+    /** What a client is told when the store does not answer; of a write the outcome is unknown. */
+    private static ApiException unanswered(ApiRequest request, StoreException e) {
+        var info = request.info();
+        return switch (e.reason()) {
+            case UNAVAILABLE ->
+                    ApiException.serverTimeout(
+                            info.apiGroup(), info.resource(), info.verb(), RETRY_AFTER_SECONDS);
+            case COMPACTED -> ApiException.expired(String.valueOf(e.getMessage()));
+            case REJECTED -> ApiException.storeRefused(String.valueOf(e.getMessage()));
+        };
+    }
+
+    /** What is served; changes of it hold from the next request on. */
+    ResourceRegistry registry() {
+        return registry;
+    }
+
+    @Override
+    public Authorizer authorizer() {
+        return authorizer;
+    }
+
+    @Override
+    public FlowControlRules flowRules() {
+        return flows.rules();
+    }
+
+    @Override
+    public TokenAuthenticator tokens() {
+        return ownTokens;
+    }
+
+    @Override
+    public List<HealthCheck> readiness() {
+        return health.of(check -> true);
+    }
+
+    @Override
+    public void announceShutdown() {
+        health.announceShutdown();
+    }
+
+    @Override
+    public void endWatches() {
+        watches.endAll();
+    }
+
+    @Override
+    public void close() {
+        if (restorer != null) {
+            restorer.close();
+        }
+        aggregation.close();
+        definitions.close();
+        registry.close();
+    }
+}

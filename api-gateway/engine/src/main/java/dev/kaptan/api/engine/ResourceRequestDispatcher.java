@@ -1,0 +1,127 @@
+package dev.kaptan.api.engine;
+
+import dev.kaptan.api.engine.authorization.review.ReviewHandler;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.registry.ResourceRegistry;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.componentstatus.ComponentStatusHandler;
+import dev.kaptan.api.engine.registry.metrics.MetricsApi;
+import dev.kaptan.api.engine.registry.read.GetHandler;
+import dev.kaptan.api.engine.registry.read.ListHandler;
+import dev.kaptan.api.engine.registry.read.WatchHandler;
+import dev.kaptan.api.engine.registry.subresource.SubresourceDispatcher;
+import dev.kaptan.api.engine.registry.write.CreateHandler;
+import dev.kaptan.api.engine.registry.write.DeleteCollectionHandler;
+import dev.kaptan.api.engine.registry.write.DeleteHandler;
+import dev.kaptan.api.engine.registry.write.PatchHandler;
+import dev.kaptan.api.engine.registry.write.UpdateHandler;
+import dev.kaptan.api.engine.registry.write.WriteScope;
+import dev.kaptan.api.model.kind.Subresource;
+import dev.kaptan.api.model.status.ApiException;
+
+import java.util.Objects;
+
+/** Brings a request for a resource to the verb that answers it. */
+record ResourceRequestDispatcher(
+        ResourceRegistry registry,
+        GetHandler get,
+        ListHandler list,
+        WatchHandler watch,
+        CreateHandler create,
+        UpdateHandler update,
+        PatchHandler patch,
+        DeleteHandler delete,
+        DeleteCollectionHandler deleteCollection,
+        SubresourceDispatcher subresources,
+        ReviewHandler reviews,
+        MetricsApi metrics,
+        ComponentStatusHandler components) {
+
+    ApiResponse serve(ApiRequest request) {
+        RequestInfo info = request.info();
+        ServedResource resource =
+                registry.current().require(info.apiGroup(), info.apiVersion(), info.resource());
+        ResourceRoutes.require(resource.kind(), request);
+        String deprecation = resource.kind().strategy().deprecation();
+        ApiResponse response = serve(resource, request);
+        return deprecation.isEmpty() ? response : response.warning(deprecation);
+    }
+
+    private ApiResponse serve(ServedResource resource, ApiRequest request) {
+        RequestInfo info = request.info();
+        if (!info.subresource().isEmpty()) {
+            return subresource(resource, request);
+        }
+        if (ReviewHandler.answers(resource.kind())) {
+            return reviews.serve(resource, request);
+        }
+        if (MetricsApi.answers(resource.kind())) {
+            return metrics.serve(resource, request);
+        }
+        if (ComponentStatusHandler.answers(resource.kind())) {
+            return components.serve(resource.kind(), request);
+        }
+        if (resource.kind().storagePath().isEmpty()) {
+            return subresources.serveBinding(request);
+        }
+        return object(resource, request);
+    }
+
+    private ApiResponse object(ServedResource resource, ApiRequest request) {
+        return switch (request.info().verb()) {
+            case "get", "list", "watch" -> read(resource, request);
+            case "create" -> create.serve(resource, request);
+            case "update" -> update.serve(resource, request, WriteScope.MAIN);
+            case "patch" -> patch.serve(resource, request, WriteScope.MAIN);
+            case "delete" -> delete.serve(resource, request);
+            case "deletecollection" -> deleteCollection.serve(resource, request);
+            default -> throw ApiException.methodNotAllowed();
+        };
+    }
+
+    /** A definition that changes while its objects are read makes no request fail. */
+    private ApiResponse read(ServedResource resource, ApiRequest request) {
+        try {
+            return readOnce(resource, request);
+        } catch (ApiException e) {
+            if (!resource.retired()) {
+                throw e;
+            }
+            RequestInfo info = request.info();
+            return readOnce(
+                    registry.current().require(info.apiGroup(), info.apiVersion(), info.resource()),
+                    request);
+        }
+    }
+
+    private ApiResponse readOnce(ServedResource resource, ApiRequest request) {
+        return switch (request.info().verb()) {
+            case "get" -> get.serve(resource, request);
+            case "list" -> list.serve(resource, request);
+            default -> watch.serve(resource, request);
+        };
+    }
+
+    private ApiResponse subresource(ServedResource resource, ApiRequest request) {
+        Subresource subresource =
+                Objects.requireNonNull(resource.kind().subresource(request.info().subresource()));
+        if (subresource.name().equals("status")) {
+            return part(resource, request, WriteScope.STATUS);
+        }
+        return resource.kind().strategy().part(subresource.name()) == null
+                ? subresources.serve(resource, subresource, request)
+                : part(resource, request, WriteScope.SUBRESOURCE);
+    }
+
+    /** A subresource that shows the object itself. */
+    private ApiResponse part(ServedResource resource, ApiRequest request, WriteScope part) {
+        return switch (request.info().verb()) {
+            case "get" -> get.serve(resource, request);
+            case "update" -> update.serve(resource, request, part);
+            case "patch" -> patch.serve(resource, request, part);
+            default -> throw ApiException.methodNotAllowed();
+        };
+    }
+}

@@ -1,0 +1,87 @@
+package dev.kaptan.api.engine.admission;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Says how two objects differ, a line a field: {@code spec.priority: 0}. For people. */
+final class FieldDiff {
+
+    private static final int MOST = 20;
+    private static final int LONGEST_VALUE = 200;
+
+    private final List<String> lines = new ArrayList<>();
+    private int further;
+
+    private FieldDiff() {}
+
+    static List<String> between(ObjectNode before, ObjectNode after) {
+        var changed = new FieldDiff();
+        changed.compareObjects("", before, after);
+        if (changed.further > 0) {
+            changed.lines.add("and " + changed.further + " more");
+        }
+        return changed.lines;
+    }
+
+    private void compare(String path, JsonNode before, JsonNode after) {
+        if (before.equals(after)) {
+            return;
+        }
+        if (before instanceof ObjectNode old && after instanceof ObjectNode now) {
+            compareObjects(path, old, now);
+        } else if (before instanceof ArrayNode old
+                && after instanceof ArrayNode now
+                && isContinued(old, now)) {
+            compareItems(path, old, now);
+        } else {
+            add(path, after);
+        }
+    }
+
+    private void compareObjects(String path, ObjectNode before, ObjectNode after) {
+        Set<String> names = new LinkedHashSet<>(after.propertyNames());
+        names.addAll(before.propertyNames());
+        for (String name : names) {
+            compare(path.isEmpty() ? name : path + "." + name, before.path(name), after.path(name));
+        }
+    }
+
+    /** Whether items were changed in their places or added behind them. */
+    private static boolean isContinued(ArrayNode before, ArrayNode after) {
+        if (before.size() == after.size()) {
+            return true;
+        }
+        for (int i = 0; i < before.size(); i++) {
+            if (!before.path(i).equals(after.path(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void compareItems(String path, ArrayNode before, ArrayNode after) {
+        for (int i = 0; i < after.size(); i++) {
+            compare(path + "[" + i + "]", before.path(i), after.path(i));
+        }
+    }
+
+    private void add(String path, JsonNode value) {
+        if (lines.size() == MOST) {
+            further++;
+            return;
+        }
+        String text = value.isMissingNode() ? "removed" : value.toString();
+        lines.add(
+                path
+                        + ": "
+                        + (text.length() > LONGEST_VALUE
+                                ? text.substring(0, LONGEST_VALUE) + "…"
+                                : text));
+    }
+}

@@ -1,0 +1,152 @@
+package dev.kaptan.api.engine.admission;
+
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.authorization.Authorizer.Decision;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.registry.ResourceRegistry;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Upstream's <a
+ * href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#ownerreferencespermissionenforcement">OwnerReferencesPermissionEnforcement</a>:
+ * a user who changes the owners of an object must be able to delete it, and one who lets an object
+ * block the deletion of its owner must be able to set finalizers on the owner. Off by default, as
+ * upstream has it.
+ */
+public final class OwnerReferencesPermissionEnforcement implements AdmissionPlugin {
+
+    private final ResourceRegistry registry;
+    private final Authorizer authorizer;
+
+    public OwnerReferencesPermissionEnforcement(ResourceRegistry registry, Authorizer authorizer) {
+        this.registry = registry;
+        this.authorizer = authorizer;
+    }
+
+    @Override
+    public String name() {
+        return "OwnerReferencesPermissionEnforcement";
+    }
+
+    @Override
+    public boolean onByDefault() {
+        return false;
+    }
+
+    @Override
+    public void validate(AdmissionRequest request) {
+        ObjectNode object = request.object();
+        if (object == null || isPodStatus(request)) {
+            return;
+        }
+        List<JsonNode> owners = owners(object);
+        List<JsonNode> before = owners(request.old());
+        if (owners.equals(before)) {
+            return;
+        }
+        if (request.operation() != Operation.CREATE) {
+            require(
+                    request,
+                    deletion(request),
+                    "cannot set an ownerRef on a resource you can't delete");
+        }
+        List<JsonNode> blocking = newlyBlocking(owners, before);
+        if (!blocking.isEmpty() && !may(request, finalizers("*", "*", "*", "", "*"))) {
+            blocking.forEach(owner -> requireFinalizers(request, owner));
+        }
+    }
+
+    /** The kind's own rules keep the owners of a Pod whose status is written. */
+    private static boolean isPodStatus(AdmissionRequest request) {
+        Kind kind = request.resource().kind();
+        return kind.group().isEmpty()
+                && kind.plural().equals("pods")
+                && request.subresource().equals("status");
+    }
+
+    private static List<JsonNode> owners(@Nullable ObjectNode object) {
+        return object == null
+                ? List.of()
+                : Json.at(object, "metadata", "ownerReferences").valueStream().toList();
+    }
+
+    private static List<JsonNode> newlyBlocking(List<JsonNode> owners, List<JsonNode> before) {
+        Set<String> known = new HashSet<>();
+        before.stream()
+                .filter(OwnerReferencesPermissionEnforcement::blocks)
+                .forEach(each -> known.add(uid(each)));
+        return owners.stream().filter(each -> blocks(each) && !known.contains(uid(each))).toList();
+    }
+
+    private static boolean blocks(JsonNode owner) {
+        return owner.path("blockOwnerDeletion").asBoolean(false);
+    }
+
+    private static String uid(JsonNode owner) {
+        return owner.path("uid").asString("");
+    }
+
+    private void requireFinalizers(AdmissionRequest request, JsonNode owner) {
+        String apiVersion = owner.path("apiVersion").asString("");
+        String name = owner.path("kind").asString("");
+        Kind kind = registry.current().kinds().byApiVersion(apiVersion, name);
+        if (kind == null || kind.plural().isEmpty()) {
+            throw request.forbidden(
+                    "cannot set blockOwnerDeletion in this case because cannot find RESTMapping for APIVersion %s Kind %s: no matches for kind \"%s\" in version \"%s\""
+                            .formatted(apiVersion, name, name, apiVersion));
+        }
+        require(
+                request,
+                finalizers(
+                        kind.group(),
+                        kind.version(),
+                        kind.plural(),
+                        kind.namespaced() ? request.namespace() : "",
+                        owner.path("name").asString("")),
+                "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't"
+                        + " set finalizers on");
+    }
+
+    private static RequestInfo finalizers(
+            String group, String version, String plural, String namespace, String name) {
+        return new RequestInfo(
+                true, "update", "", group, version, namespace, plural, "finalizers", name);
+    }
+
+    private static RequestInfo deletion(AdmissionRequest request) {
+        Kind kind = request.resource().kind();
+        return new RequestInfo(
+                true,
+                "delete",
+                "",
+                kind.group(),
+                kind.version(),
+                request.namespace(),
+                kind.plural(),
+                request.subresource(),
+                request.name());
+    }
+
+    private boolean may(AdmissionRequest request, RequestInfo asked) {
+        return authorizer.authorize(request.user(), asked) instanceof Decision.Allowed;
+    }
+
+    /** Upstream ends the text with the error of the authorizer, which is none. */
+    private void require(AdmissionRequest request, RequestInfo asked, String refusal) {
+        Decision decision = authorizer.authorize(request.user(), asked);
+        if (!(decision instanceof Decision.Allowed)) {
+            throw request.forbidden(refusal + ": " + decision.reason() + ", <nil>");
+        }
+    }
+}

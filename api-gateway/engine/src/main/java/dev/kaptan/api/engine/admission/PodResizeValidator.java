@@ -1,0 +1,81 @@
+package dev.kaptan.api.engine.admission;
+
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.quantity.Quantity;
+import dev.kaptan.api.model.quota.EffectivePodResources;
+import dev.kaptan.api.model.quota.ResourceAmounts;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.ArrayList;
+import java.util.Objects;
+
+/** Refuses to resize a Pod beyond what its node has at all (KEP-1287). */
+public final class PodResizeValidator implements AdmissionPlugin {
+
+    private final @Nullable ServedResource nodes;
+
+    public PodResizeValidator(ServedResources resources) {
+        this.nodes = resources.find("", "v1", "nodes");
+    }
+
+    @Override
+    public String name() {
+        return "PodResizeValidator";
+    }
+
+    @Override
+    public void validate(AdmissionRequest request) {
+        ObjectNode old = request.old();
+        if (request.operation() != Operation.UPDATE
+                || old == null
+                || !request.subresource().equals("resize")) {
+            return;
+        }
+        ObjectNode pod = request.requireObject();
+        String node = Json.text(pod, "spec", "nodeName");
+        ResourceAmounts wanted = requests(pod);
+        if (node.isEmpty() || wanted.equals(requests(old))) {
+            return;
+        }
+        var found = nodes == null ? null : nodes.base(nodes.key("", node));
+        if (found == null) {
+            throw request.forbidden("node \"%s\" not found".formatted(node));
+        }
+        String excess =
+                excess(wanted, ResourceAmounts.of(Json.at(found.object(), "status", "allocatable")));
+        if (!excess.isEmpty()) {
+            throw request.forbidden("node didn't have enough allocatable resources: " + excess);
+        }
+    }
+
+    private static ResourceAmounts requests(ObjectNode pod) {
+        return EffectivePodResources.of(pod, "requests").plus(ResourceAmounts.of(Json.at(pod, "spec", "overhead")));
+    }
+
+    private static String excess(ResourceAmounts wanted, ResourceAmounts allocatable) {
+        var parts = new ArrayList<String>();
+        Quantity cpu = amount(wanted, "cpu");
+        if (cpu.compareTo(amount(allocatable, "cpu")) > 0) {
+            parts.add(
+                    "cpu, requested: %d, allocatable: %d"
+                            .formatted(cpu.milliValue(), amount(allocatable, "cpu").milliValue()));
+        }
+        Quantity memory = amount(wanted, "memory");
+        if (memory.compareTo(amount(allocatable, "memory")) > 0) {
+            parts.add(
+                    "memory, requested: %d, allocatable: %d"
+                            .formatted(memory.value(), amount(allocatable, "memory").value()));
+        }
+        return String.join("; ", parts);
+    }
+
+    private static Quantity amount(ResourceAmounts amounts, String name) {
+        return Objects.requireNonNullElse(amounts.get(name), Quantity.ZERO);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.kaptan.api.engine.admission;
+
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.model.json.Json;
+
+/**
+ * Gives new claims and volumes the finalizers that keep them while they are used. Controllers take
+ * them away again.
+ */
+public final class StorageObjectInUseProtection implements AdmissionPlugin {
+
+    @Override
+    public String name() {
+        return "StorageObjectInUseProtection";
+    }
+
+    @Override
+    public void mutate(AdmissionRequest request) {
+        if (request.operation() != Operation.CREATE) {
+            return;
+        }
+        if (request.isAbout("", "persistentvolumeclaims")) {
+            protect(request, "kubernetes.io/pvc-protection");
+        } else if (request.isAbout("", "persistentvolumes")) {
+            protect(request, "kubernetes.io/pv-protection");
+        }
+    }
+
+    private static void protect(AdmissionRequest request, String finalizer) {
+        var finalizers =
+                Json.ensureObject(request.requireObject(), "metadata").withArray("finalizers");
+        if (finalizers.valueStream().noneMatch(each -> each.asString("").equals(finalizer))) {
+            finalizers.add(finalizer);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.kaptan.api.engine.admission.certificate;
+
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.service.certificate.CertificateRequest;
+import dev.kaptan.service.certificate.MalformedCsrException;
+
+import java.util.Base64;
+
+/** Refuses requests for client certificates of the group {@code system:masters}. */
+public final class CertificateSubjectRestriction implements AdmissionPlugin {
+
+    private static final String SIGNER = "kubernetes.io/kube-apiserver-client";
+
+    @Override
+    public void validate(AdmissionRequest request) {
+        if (request.operation() != Operation.CREATE
+                || !request.isAbout(SignerPermissions.GROUP, "certificatesigningrequests")
+                || !Json.text(request.requireObject(), "spec", "signerName").equals(SIGNER)) {
+            return;
+        }
+        String base64 = Json.text(request.requireObject(), "spec", "request");
+        if (parse(request, base64).named().organizations().contains(User.MASTERS_GROUP)) {
+            throw request.forbidden(
+                    "use of " + SIGNER + " signer with system:masters group is not allowed");
+        }
+    }
+
+    private static CertificateRequest parse(AdmissionRequest request, String base64) {
+        try {
+            return CertificateRequest.parse(Base64.getMimeDecoder().decode(base64));
+        } catch (MalformedCsrException malformed) {
+            throw request.forbidden("failed to parse CSR: " + malformed.getMessage());
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.kaptan.api.engine.admission.certificate;
+
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.model.json.Json;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/**
+ * Writes the time into conditions of CertificateSigningRequests that come without one; old requests
+ * are deleted by it. Cannot be disabled, as in upstream, whose registry does this.
+ */
+public final class ConditionTimes implements AdmissionPlugin {
+
+    private static final String UPDATE = "lastUpdateTime";
+    private static final String TRANSITION = "lastTransitionTime";
+
+    private final Clock clock;
+
+    public ConditionTimes(Clock clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public void mutate(AdmissionRequest request) {
+        if (!SignerPermissions.isAbout(request, "approval")
+                && !SignerPermissions.isAbout(request, "status")) {
+            return;
+        }
+        String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+        for (ObjectNode condition : conditions(request.requireObject())) {
+            if (Json.text(condition, UPDATE).isEmpty()) {
+                condition.put(UPDATE, now);
+            }
+            if (Json.text(condition, TRANSITION).isEmpty()) {
+                String before = transition(condition, request.old());
+                condition.put(TRANSITION, before.isEmpty() ? now : before);
+            }
+        }
+    }
+
+    /** When the condition became what it is; empty where it is new. */
+    private static String transition(ObjectNode condition, @Nullable ObjectNode old) {
+        return old == null
+                ? ""
+                : conditions(old).stream()
+                        .filter(each ->
+                                each.path("type").equals(condition.path("type"))
+                                        && each.path("status").equals(condition.path("status")))
+                        .map(each -> Json.text(each, TRANSITION))
+                        .findFirst()
+                        .orElse("");
+    }
+
+    private static List<ObjectNode> conditions(ObjectNode object) {
+        return Json.objectsAt(object, "status", "conditions");
+    }
+}

@@ -1,0 +1,48 @@
+package dev.kaptan.api.engine.admission.certificate;
+
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.authorization.Authorizer.Decision;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.model.json.Json;
+
+/**
+ * Rights on the resource {@code signers}, which exists in roles only: for one signer, or for all of
+ * a domain ({@code kubernetes.io/*}).
+ */
+record SignerPermissions(Authorizer authorizer) {
+
+    static final String GROUP = "certificates.k8s.io";
+
+    /** Whether a write is an update of this part of a CertificateSigningRequest. */
+    static boolean isAbout(AdmissionRequest request, String subresource) {
+        var kind = request.resource().kind();
+        return request.operation() == Operation.UPDATE
+                && request.subresource().equals(subresource)
+                && kind.group().equals(GROUP)
+                && kind.plural().equals("certificatesigningrequests");
+    }
+
+    /**
+     * Refuses users without the right for the signer of the stored request.
+     *
+     * @param verb {@code approve} or {@code sign}
+     */
+    void require(AdmissionRequest request, String verb) {
+        var old = request.old();
+        String signer = old == null ? "" : Json.text(old, "spec", "signerName");
+        String domain = signer.substring(0, Math.max(signer.indexOf('/'), 0));
+        if (!may(request.user(), verb, signer) && !may(request.user(), verb, domain + "/*")) {
+            throw request.forbidden(
+                    "user not permitted to %s requests with signerName \"%s\""
+                            .formatted(verb, signer));
+        }
+    }
+
+    private boolean may(User user, String verb, String signer) {
+        var asked = new RequestInfo(true, verb, "", GROUP, "*", "", "signers", "", signer);
+        return authorizer.authorize(user, asked) instanceof Decision.Allowed;
+    }
+}

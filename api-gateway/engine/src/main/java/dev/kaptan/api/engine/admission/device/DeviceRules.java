@@ -1,0 +1,126 @@
+package dev.kaptan.api.engine.admission.device;
+
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.cel.device.DeviceSelector;
+import dev.kaptan.cel.device.DeviceSelector.DeviceSelectorException;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/**
+ * Refuses selectors that do not compile or cost too much, and access to devices in use outside of
+ * Namespaces that are labelled for it.
+ */
+public final class DeviceRules implements AdmissionPlugin {
+
+    private static final String GROUP = "resource.k8s.io";
+    private static final String ADMIN = "resource.kubernetes.io/admin-access";
+
+    /** Upstream's CELSelectorExpressionMaxLength. */
+    private static final int LONGEST = 10 * 1024;
+
+    private final ServedResource namespaces;
+
+    public DeviceRules(ServedResources resources) {
+        this.namespaces = resources.require("", "v1", "namespaces");
+    }
+
+    @Override
+    public void validate(AdmissionRequest request) {
+        var kind = request.resource().kind();
+        if (!kind.group().equals(GROUP)
+                || request.object() == null
+                || !request.subresource().isEmpty()) {
+            return;
+        }
+        var errors = new FieldErrors();
+        JsonNode spec = request.requireObject().path("spec");
+        switch (kind.plural()) {
+            case "deviceclasses" -> deviceClass(request, spec, errors);
+            case "resourceclaims" -> claim(request, spec, "spec", errors);
+            case "resourceclaimtemplates" -> claim(request, spec.path("spec"), "spec.spec", errors);
+            default -> {
+                // Drivers write the others.
+            }
+        }
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid(kind.group(), kind.kind(), request.name(), errors.causes());
+        }
+    }
+
+    /** What is there stays, even if it would not be accepted now. */
+    private static void deviceClass(AdmissionRequest request, JsonNode spec, FieldErrors errors) {
+        ObjectNode old = request.old();
+        if (old == null || !Json.at(old, "spec", "selectors").equals(spec.path("selectors"))) {
+            selectors(spec, "spec", errors);
+        }
+    }
+
+    /** The spec of a claim never changes. */
+    private void claim(AdmissionRequest request, JsonNode spec, String path, FieldErrors errors) {
+        if (request.old() != null) {
+            return;
+        }
+        List<ObjectNode> requests = Json.objectsAt(spec, "devices", "requests");
+        boolean admin = false;
+        for (int i = 0; i < requests.size(); i++) {
+            String place = path + ".devices.requests[" + i + "]";
+            JsonNode exactly = requests.get(i).path("exactly");
+            selectors(exactly, place + ".exactly", errors);
+            List<ObjectNode> alternatives = Json.objectsAt(requests.get(i), "firstAvailable");
+            for (int j = 0; j < alternatives.size(); j++) {
+                selectors(alternatives.get(j), place + ".firstAvailable[" + j + "]", errors);
+            }
+            if (!admin && exactly.path("adminAccess").asBoolean(false)) {
+                admin = true;
+                administrators(request.namespace(), i, errors);
+            }
+        }
+    }
+
+    /** Upstream says the same path for templates. */
+    private void administrators(String namespace, int index, FieldErrors errors) {
+        JsonNode labels = namespaces.labels(namespaces.key("", namespace));
+        if (!labels.path(ADMIN).asString("").equals("true")) {
+            errors.forbidden(
+                    "spec.devices.requests[" + index + "].adminAccess",
+                    "admin access to devices requires the `"
+                            + ADMIN
+                            + ": true` label on the containing namespace");
+        }
+    }
+
+    private static void selectors(JsonNode holder, String path, FieldErrors errors) {
+        List<ObjectNode> selectors = Json.objectsAt(holder, "selectors");
+        for (int i = 0; i < selectors.size(); i++) {
+            if (selectors.get(i).has("cel")) {
+                expression(
+                        Json.text(selectors.get(i), "cel", "expression"),
+                        path + ".selectors[" + i + "].cel.expression",
+                        errors);
+            }
+        }
+    }
+
+    private static void expression(String expression, String path, FieldErrors errors) {
+        if (expression.length() > LONGEST) {
+            errors.tooLong(path, LONGEST);
+            return;
+        }
+        try {
+            if (DeviceSelector.compile(expression).isTooCostly()) {
+                errors.forbidden(path, "too complex, exceeds cost limit");
+            }
+        } catch (DeviceSelectorException failure) {
+            errors.invalid(path, expression, String.valueOf(failure.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dev.kaptan.api.engine.admission.match;
+
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.Subresource;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.cel.schema.JsonValues;
+import dev.kaptan.cel.value.CelNull;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A write as rules, selectors and conditions look at it. What they need beside it is found when one
+ * first asks, and once. For one thread; a new one is needed when the object changes.
+ */
+public final class AdmissionMatchContext {
+
+    private final AdmissionRequest request;
+    private final ServedResources resources;
+    private final Authorizer authorizer;
+    private @Nullable JsonNode namespaceLabels;
+    private @Nullable Object namespaceValue;
+    private final Map<ServedResource, Map<String, Object>> values = new HashMap<>();
+
+    public AdmissionMatchContext(AdmissionRequest request, ServedResources resources, Authorizer authorizer) {
+        this.request = request;
+        this.resources = resources;
+        this.authorizer = authorizer;
+    }
+
+    public AdmissionRequest request() {
+        return request;
+    }
+
+    /** Other versions of the resource, also of other groups. */
+    List<ServedResource> equivalents() {
+        return resources.equivalents(request.resource());
+    }
+
+    /**
+     * The labels by which a {@code namespaceSelector} chooses; null for objects that it is not
+     * about. A Namespace is chosen by its own.
+     */
+    @Nullable JsonNode namespaceLabels() {
+        if (request.isAbout("", "namespaces")) {
+            ObjectNode namespace = request.object() == null ? request.old() : request.object();
+            return namespace == null
+                    ? MissingNode.getInstance()
+                    : Json.at(namespace, "metadata", "labels");
+        }
+        if (request.namespace().isEmpty()) {
+            return null;
+        }
+        if (namespaceLabels == null) {
+            ServedResource namespaces = resources.require("", "v1", "namespaces");
+            namespaceLabels = namespaces.labels(namespaces.key("", request.namespace()));
+        }
+        return namespaceLabels;
+    }
+
+    /** The kind of {@link #object} and {@link #old}. Not for connections: options have none. */
+    public Kind kind(ServedResource version) {
+        Subresource own = request.subresourceKind();
+        if (own == null) {
+            return version.kind();
+        }
+        String apiVersion = Json.text(request.requireObject(), "apiVersion");
+        return Objects.requireNonNull(resources.kinds().byApiVersion(apiVersion, own.kind()));
+    }
+
+    /**
+     * The object in a version that {@link AdmissionRuleMatcher} found; null for deletions.
+     */
+    public @Nullable ObjectNode object(ServedResource version) {
+        return converted(request.object(), version);
+    }
+
+    /** The object as it was; null for creations. */
+    public @Nullable ObjectNode old(ServedResource version) {
+        return converted(request.old(), version);
+    }
+
+    private @Nullable ObjectNode converted(@Nullable ObjectNode object, ServedResource version) {
+        if (object == null || version == request.resource() || request.subresourceKind() != null) {
+            return object;
+        }
+        TypedObject found = version.convert(object, version.kind().apiVersion());
+        if (found == null) {
+            throw ApiException.internalError(
+                    new IllegalStateException(
+                            "unable to convert to " + version.kind().apiVersion()));
+        }
+        return found.object();
+    }
+
+    /** The variables that every expression has. */
+    public Map<String, Object> values(ServedResource version) {
+        return values.computeIfAbsent(version, this::compute);
+    }
+
+    private Map<String, Object> compute(ServedResource version) {
+        var computed = new HashMap<String, Object>();
+        computed.put("object", value(object(version)));
+        computed.put("oldObject", value(old(version)));
+        computed.put("namespaceObject", namespace());
+        computed.put("request", CelRequestVariable.value(request, version));
+        CelAuthorizerVariables.addTo(computed, request, authorizer);
+        return computed;
+    }
+
+    private Object namespace() {
+        if (namespaceValue == null) {
+            ServedResource namespaces = resources.require("", "v1", "namespaces");
+            StoredObject stored =
+                    request.namespace().isEmpty()
+                            ? null
+                            : namespaces.base(namespaces.key("", request.namespace()));
+            namespaceValue = value(stored == null ? null : stored.object());
+        }
+        return namespaceValue;
+    }
+
+    private static Object value(@Nullable ObjectNode json) {
+        return json == null ? CelNull.NULL : JsonValues.of(json);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.kaptan.api.engine.admission.match;
+
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.cel.library.AuthorizationCheck;
+import dev.kaptan.cel.library.AuthorizationCheck.Attribute;
+import dev.kaptan.cel.library.AuthorizationCheck.Decision;
+
+import java.util.Map;
+
+/** The variables {@code authorizer} and {@code authorizer.requestResource}. */
+final class CelAuthorizerVariables {
+
+    private CelAuthorizerVariables() {}
+
+    static void addTo(Map<String, Object> values, AdmissionRequest request, Authorizer authorizer) {
+        AuthorizationCheck check =
+                AuthorizationCheck.authorizer(
+                        (asked, verb) -> ask(asked, verb, request.user(), authorizer));
+        var kind = request.resource().kind();
+        values.put("authorizer", check);
+        values.put(
+                "authorizer.requestResource",
+                check.with(Attribute.GROUP, kind.group())
+                        .with(Attribute.RESOURCE, kind.plural())
+                        .with(Attribute.SUBRESOURCE, request.subresource())
+                        .with(Attribute.NAMESPACE, request.namespace())
+                        .with(Attribute.NAME, request.name()));
+    }
+
+    private static Decision ask(AuthorizationCheck check, String verb, User user, Authorizer authorizer) {
+        String account = check.get(Attribute.SERVICE_ACCOUNT);
+        User asked = account.isEmpty() ? user : account(account);
+        var info =
+                new RequestInfo(
+                                check.get(Attribute.PATH).isEmpty(),
+                                verb,
+                                check.get(Attribute.PATH),
+                                check.get(Attribute.GROUP),
+                                "*",
+                                check.get(Attribute.NAMESPACE),
+                                check.get(Attribute.RESOURCE),
+                                check.get(Attribute.SUBRESOURCE),
+                                check.get(Attribute.NAME))
+                        .selecting(check.get(Attribute.FIELD_SELECTOR), check.get(Attribute.LABEL_SELECTOR));
+        return switch (authorizer.authorize(asked, info)) {
+            case Authorizer.Decision.Allowed(var reason) -> new Decision(true, reason);
+            case Authorizer.Decision.Denied(var reason) -> new Decision(false, reason);
+            case Authorizer.Decision.NoOpinion(var reason) -> new Decision(false, reason);
+        };
+    }
+
+    private static User account(String name) {
+        String namespace = name.split(":")[2];
+        return User.of(
+                name,
+                "system:serviceaccounts",
+                "system:serviceaccounts:" + namespace,
+                User.AUTHENTICATED_GROUP);
+    }
+}

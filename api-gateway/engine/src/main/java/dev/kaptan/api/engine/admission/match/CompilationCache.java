@@ -1,0 +1,39 @@
+package dev.kaptan.api.engine.admission.match;
+
+import dev.kaptan.api.engine.storage.cache.CachedObject;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** Keeps what is made of cached objects until they change. */
+public final class CompilationCache<T> {
+
+    private record CompiledEntry<T>(long revision, T value) {}
+
+    private final Map<String, CompiledEntry<T>> known = new ConcurrentHashMap<>();
+    private final Function<ObjectNode, T> reader;
+
+    public CompilationCache(Function<ObjectNode, T> reader) {
+        this.reader = reader;
+    }
+
+    public T get(CachedObject object) {
+        CompiledEntry<T> made = known.get(object.key());
+        if (made == null || made.revision() != object.revision()) {
+            made = new CompiledEntry<>(object.revision(), reader.apply(object.tree()));
+            known.put(object.key(), made);
+        }
+        return made.value();
+    }
+
+    /** Forgets what is made of objects that are gone. */
+    public void keep(List<CachedObject> objects) {
+        if (known.size() > objects.size()) {
+            known.keySet().retainAll(objects.stream().map(CachedObject::key).toList());
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.kaptan.api.engine.admission.podsecurity;
+
+import java.util.regex.Pattern;
+
+/**
+ * A level as a release of Kubernetes defined it, for example {@code baseline:v1.30}.
+ *
+ * @param version {@code latest}, or {@code v1.} with the minor version of a release
+ */
+public record LevelVersion(PodSecurityLevel level, String version) {
+
+    static final String LATEST = "latest";
+
+    private static final Pattern RELEASE = Pattern.compile("v1\\.(0|[1-9][0-9]{0,8})");
+
+    /**
+     * @throws IllegalArgumentException where the version is none
+     */
+    public LevelVersion {
+        if (!isVersion(version)) {
+            throw new IllegalArgumentException("must be \"latest\" or \"v1.x\", not " + version);
+        }
+    }
+
+    /**
+     * Reads the form that {@link #toString} writes.
+     *
+     * @throws IllegalArgumentException with what to write instead
+     */
+    public static LevelVersion parse(String text) {
+        String[] parts = text.split(":", 2);
+        for (PodSecurityLevel level : PodSecurityLevel.values()) {
+            if (level.toString().equals(parts[0]) && parts.length == 2 && isVersion(parts[1])) {
+                return new LevelVersion(level, parts[1]);
+            }
+        }
+        throw new IllegalArgumentException(
+                "'%s' is no level: write privileged, baseline or restricted with a version, for example baseline:latest or baseline:v1.30"
+                        .formatted(text));
+    }
+
+    public static LevelVersion latest(PodSecurityLevel level) {
+        return new LevelVersion(level, LATEST);
+    }
+
+    static boolean isVersion(String text) {
+        return text.equals(LATEST) || RELEASE.matcher(text).matches();
+    }
+
+    private static final int NEWEST = Integer.MAX_VALUE - 1;
+
+    /** The minor version; greater than that of any release for {@code latest}. */
+    int minor() {
+        return version.equals(LATEST)
+                ? NEWEST
+                : Integer.parseInt(version.substring("v1.".length()));
+    }
+
+    boolean privileged() {
+        return level == PodSecurityLevel.PRIVILEGED;
+    }
+
+    LevelVersion with(PodSecurityLevel other) {
+        return new LevelVersion(other, version);
+    }
+
+    LevelVersion with(String otherVersion) {
+        return new LevelVersion(level, otherVersion);
+    }
+
+    @Override
+    public String toString() {
+        return level + ":" + version;
+    }
+}

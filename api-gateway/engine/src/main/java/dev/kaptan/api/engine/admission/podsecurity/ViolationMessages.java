@@ -1,0 +1,36 @@
+package dev.kaptan.api.engine.admission.podsecurity;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** How upstream names what breaks a rule. */
+final class ViolationMessages {
+
+    private ViolationMessages() {}
+
+    static String quoted(Collection<String> texts) {
+        return "\"" + String.join("\", \"", texts) + "\"";
+    }
+
+    static String plural(String noun, Collection<?> counted) {
+        return counted.size() == 1 ? noun : noun + "s";
+    }
+
+    /** {@code containers "a", "b"}. */
+    static String containers(Collection<String> names) {
+        return plural("container", names) + " " + quoted(names);
+    }
+
+    /** {@code pod and container "a"}; empty where it is neither. */
+    static String setters(boolean pod, List<String> containers) {
+        var parts = new ArrayList<String>();
+        if (pod) {
+            parts.add("pod");
+        }
+        if (!containers.isEmpty()) {
+            parts.add(containers(containers));
+        }
+        return String.join(" and ", parts);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.kaptan.api.engine.admission.policy;
+
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
+import dev.kaptan.api.engine.admission.policy.AdmissionPolicySource.BoundPolicy;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.registry.ResourceRegistry;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** Upstream's plug-in MutatingAdmissionPolicy. */
+public final class MutatingPolicyAdmission implements AdmissionPlugin {
+
+    private final ResourceRegistry registry;
+    private final Authorizer authorizer;
+    private final BooleanSupplier serving;
+    private final PolicyParamResolver parameters;
+    private final AdmissionPolicySource<MutatingPolicy> policies;
+
+    /**
+     * @param serving false while the server makes what every cluster has: a bad policy must not
+     *     keep it from starting
+     */
+    public MutatingPolicyAdmission(
+            ResourceRegistry registry, Authorizer authorizer, BooleanSupplier serving) {
+        this.registry = registry;
+        this.authorizer = authorizer;
+        this.serving = serving;
+        this.parameters = new PolicyParamResolver(registry);
+        this.policies =
+                new AdmissionPolicySource<>(
+                        registry,
+                        "mutatingadmissionpolicies",
+                        "mutatingadmissionpolicybindings",
+                        MutatingPolicyCompiler::compile);
+    }
+
+    @Override
+    public String name() {
+        return "MutatingAdmissionPolicy";
+    }
+
+    @Override
+    public void mutate(AdmissionRequest request) {
+        if (request.object() == null
+                || AdmissionPolicySource.isExempt(request)
+                || !serving.getAsBoolean()) {
+            return;
+        }
+        List<BoundPolicy<MutatingPolicy>> found = policies.find(subject(request));
+        if (!found.isEmpty()) {
+            new MutatingPolicyDispatcher(request, () -> subject(request), parameters).apply(found);
+        }
+    }
+
+    private AdmissionMatchContext subject(AdmissionRequest request) {
+        return new AdmissionMatchContext(request, registry.current(), authorizer);
+    }
+
+    @Override
+    public void validate(AdmissionRequest request) {
+        policies.check(request);
+    }
+}

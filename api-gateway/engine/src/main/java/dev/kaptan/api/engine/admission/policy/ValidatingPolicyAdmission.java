@@ -1,0 +1,100 @@
+package dev.kaptan.api.engine.admission.policy;
+
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
+import dev.kaptan.api.engine.admission.policy.AdmissionPolicySource.BoundPolicy;
+import dev.kaptan.api.engine.admission.policy.PolicyEvaluation.ValidationFailure;
+import dev.kaptan.api.engine.admission.policy.PolicyParamResolver.PolicyParameter;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
+import dev.kaptan.api.engine.registry.ResourceRegistry;
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.node.ArrayNode;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/** Upstream's plug-in ValidatingAdmissionPolicy. */
+public final class ValidatingPolicyAdmission implements AdmissionPlugin {
+
+    /** Upstream's annotation of audit events, for bindings with the action {@code Audit}. */
+    private static final String FAILURES = "validation.policy.admission.k8s.io/validation_failure";
+
+    private final ResourceRegistry registry;
+    private final Authorizer authorizer;
+    private final BooleanSupplier serving;
+    private final PolicyParamResolver parameters;
+    private final AdmissionPolicySource<ValidatingPolicy> policies;
+
+    /**
+     * @param serving false while the server makes what every cluster has: a bad policy must not
+     *     keep it from starting
+     */
+    public ValidatingPolicyAdmission(
+            ResourceRegistry registry, Authorizer authorizer, BooleanSupplier serving) {
+        this.registry = registry;
+        this.authorizer = authorizer;
+        this.serving = serving;
+        this.parameters = new PolicyParamResolver(registry);
+        this.policies =
+                new AdmissionPolicySource<>(
+                        registry,
+                        "validatingadmissionpolicies",
+                        "validatingadmissionpolicybindings",
+                        ValidatingPolicyCompiler::compile);
+    }
+
+    @Override
+    public String name() {
+        return "ValidatingAdmissionPolicy";
+    }
+
+    @Override
+    public boolean handles(Operation operation) {
+        return true;
+    }
+
+    @Override
+    public void validate(AdmissionRequest request) {
+        if (AdmissionPolicySource.isExempt(request)) {
+            policies.check(request);
+            return;
+        }
+        if (!serving.getAsBoolean()) {
+            return;
+        }
+        var subject = new AdmissionMatchContext(request, registry.current(), authorizer);
+        List<BoundPolicy<ValidatingPolicy>> found = policies.find(subject);
+        ArrayNode audited = Json.array();
+        try {
+            found.forEach(each -> apply(each, subject, audited));
+        } finally {
+            if (!audited.isEmpty()) {
+                AuditAnnotations.add(FAILURES, audited.toString());
+            }
+        }
+    }
+
+    private void apply(BoundPolicy<ValidatingPolicy> bound, AdmissionMatchContext subject, ArrayNode audited) {
+        CommonPolicyParts definition = bound.policy().definition();
+        AdmissionRequest request = subject.request();
+        var refusals = new ValidationActions(request, bound.binding(), audited);
+        try {
+            for (PolicyParameter parameter :
+                    parameters.find(definition, bound.binding(), request.namespace())) {
+                Map<String, Object> values = new HashMap<>(subject.values(bound.version()));
+                values.put("params", parameter.value());
+                new PolicyEvaluation(bound.policy(), values).objections().forEach(refusals::add);
+            }
+        } catch (PolicyParamResolver.ParamsNotFoundException e) {
+            if (!definition.ignoresFailures()) {
+                refusals.add(new ValidationFailure(String.valueOf(e.getMessage())));
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package dev.kaptan.api.engine.admission.quota;
+
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.storage.cache.CachedObject;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.quota.QuotaEvaluator;
+import dev.kaptan.api.model.quota.QuotaState;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.util.List;
+
+/**
+ * Upstream's ResourceQuota: refuses what would take more than the quotas of a namespace leave.
+ * Quotas are found in the watch cache, so a new one holds a moment after its first usage is known;
+ * their usage is compared and set in the store, so that any number of gateways may write at once.
+ */
+public final class ResourceQuotaAdmission implements AdmissionPlugin {
+
+    private final ServedResource quotas;
+    private final QuotaLedger ledger;
+    private final Clock clock;
+
+    public ResourceQuotaAdmission(ServedResources resources, Clock clock) {
+        this.quotas = resources.require("", "v1", "resourcequotas");
+        this.ledger = new QuotaLedger(quotas, clock);
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "ResourceQuota";
+    }
+
+    @Override
+    public void validate(AdmissionRequest request) {
+        if (!isCounted(request)) {
+            return;
+        }
+        List<CachedObject> all =
+                quotas.cache().withOwnWrites().all(quotas.prefix(request.namespace()));
+        if (all.isEmpty()) {
+            return;
+        }
+        Kind kind = request.resource().kind();
+        QuotaEvaluator evaluator = QuotaEvaluator.of(kind.group(), kind.plural());
+        ObjectNode object = request.requireObject();
+        if (request.old() != null && !evaluator.changes(object, request.old())) {
+            return;
+        }
+        List<String> counting =
+                all.stream()
+                        .filter(each -> QuotaState.enforced(each.tree()).counts(evaluator, object))
+                        .map(CachedObject::key)
+                        .toList();
+        charge(request, counting, new QuotaDemand(request, evaluator, clock.instant()));
+    }
+
+    /**
+     * Events are too many and too short-lived, and Bindings are not stored; upstream ignores both.
+     */
+    private static boolean isCounted(AdmissionRequest request) {
+        Kind kind = request.resource().kind();
+        return request.operation() != Operation.DELETE
+                && !request.namespace().isEmpty()
+                && kind.namespaced()
+                && !kind.plural().equals("events")
+                && !request.isAbout("", "bindings")
+                && (request.subresource().isEmpty() || request.subresource().equals("resize"));
+    }
+
+    /** Of several quotas none is charged where one of them refuses. */
+    private void charge(AdmissionRequest request, List<String> quotas, QuotaDemand demand) {
+        if (request.dryRun()) {
+            quotas.forEach(quota -> ledger.rehearse(quota, demand));
+            return;
+        }
+        if (quotas.size() > 1) {
+            quotas.forEach(quota -> ledger.check(quota, demand));
+        }
+        quotas.forEach(quota -> request.reserve(ledger.charge(quota, demand)));
+    }
+}

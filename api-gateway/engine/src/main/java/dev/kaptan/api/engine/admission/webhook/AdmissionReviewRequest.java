@@ -1,0 +1,56 @@
+package dev.kaptan.api.engine.admission.webhook;
+
+import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
+import dev.kaptan.api.engine.admission.match.CelRequestVariable;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.model.json.Json;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/**
+ * An {@code AdmissionReview} of {@code admission.k8s.io} for one webhook.
+ *
+ * @param uid that the answer must repeat
+ * @param mutating whether the answer may change the object
+ */
+record AdmissionReviewRequest(AdmissionWebhook hook, String uid, boolean mutating, byte[] body) {
+
+    private static final List<String> OMITTED_WHEN_EMPTY =
+            List.of("subResource", "requestSubResource", "name", "namespace");
+
+    /**
+     * @param version of the resource that the webhook is asked about
+     */
+    static AdmissionReviewRequest of(AdmissionWebhook hook, String uid, boolean mutating, AdmissionMatchContext subject, ServedResource version) {
+        ObjectNode review = Json.object();
+        review.put("kind", "AdmissionReview").put("apiVersion", apiVersion(hook));
+        ObjectNode request = review.putObject("request").put("uid", uid);
+        request.setAll(CelRequestVariable.json(subject.request(), version));
+        OMITTED_WHEN_EMPTY.forEach(field -> omitEmpty(request, field));
+        ObjectNode user = Json.ensureObject(request, "userInfo");
+        List.of("uid", "groups", "extra").forEach(field -> omitEmpty(user, field));
+        request.set("object", orNull(subject.object(version)));
+        request.set("oldObject", orNull(subject.old(version)));
+        return new AdmissionReviewRequest(hook, uid, mutating, Json.bytes(review));
+    }
+
+    static String apiVersion(AdmissionWebhook hook) {
+        return "admission.k8s.io/" + hook.reviewVersion();
+    }
+
+    private static void omitEmpty(ObjectNode json, String field) {
+        JsonNode value = json.path(field);
+        if (value.isString() ? value.asString().isEmpty() : value.isEmpty()) {
+            json.remove(field);
+        }
+    }
+
+    private static JsonNode orNull(@Nullable ObjectNode object) {
+        return object == null ? Json.object().nullNode() : object;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.kaptan.api.engine.admission.webhook;
+
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
+import dev.kaptan.api.engine.admission.mutation.MutationApplier;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.model.decode.FieldValidation;
+import dev.kaptan.api.model.decode.ObjectDecoder;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.patch.JsonPatch;
+import dev.kaptan.api.model.status.ApiException;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Changes the object of a write as a webhook says. */
+final class WebhookPatchApplier {
+
+    private WebhookPatchApplier() {}
+
+    /**
+     * @param version of the resource that the patch is for
+     * @return whether it changed anything
+     * @throws ApiException InternalError where the patch cannot be applied, or its result is no
+     *     object of the kind
+     */
+    static boolean apply(JsonNode patch, AdmissionWebhook hook, AdmissionMatchContext subject, ServedResource version) {
+        AdmissionRequest request = subject.request();
+        ObjectNode before = subject.object(version);
+        if (before == null || request.object() == null) {
+            throw ApiException.internalError(
+                    new IllegalStateException(
+                            "admission webhook \"%s\" attempted to modify the object, which is not supported for this operation"
+                                    .formatted(hook.name())));
+        }
+        if (request.operation() == Operation.CONNECT) {
+            return change(request.object(), patch);
+        }
+        return MutationApplier.replace(
+                patched(before, patch, subject.kind(version)), subject, version);
+    }
+
+    /** The options of a connection are no object of the resource. */
+    private static boolean change(ObjectNode options, JsonNode patch) {
+        ObjectNode changed = patched(options, patch);
+        boolean differs = !changed.equals(options);
+        options.removeAll();
+        options.setAll(changed);
+        return differs;
+    }
+
+    private static ObjectNode patched(ObjectNode before, JsonNode patch, Kind kind) {
+        ObjectNode result = patched(before, patch);
+        try {
+            return ObjectDecoder.check(kind, result, FieldValidation.of("Ignore")).object();
+        } catch (ApiException e) {
+            throw ApiException.internalError(e);
+        }
+    }
+
+    private static ObjectNode patched(ObjectNode before, JsonNode patch) {
+        try {
+            if (JsonPatch.applyOfWebhook(before, patch) instanceof ObjectNode result) {
+                return result;
+            }
+            throw new IllegalStateException("the patch leaves no object");
+        } catch (ApiException | IllegalStateException e) {
+            throw ApiException.internalError(e);
+        }
+    }
+}

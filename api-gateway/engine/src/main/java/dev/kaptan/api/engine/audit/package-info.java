@@ -1,5 +1,0 @@
-/** What the engine tells the audit log about a request; it never writes the log. */
-@NullMarked
-package dev.kaptan.api.engine.audit;
-
-import org.jspecify.annotations.NullMarked;

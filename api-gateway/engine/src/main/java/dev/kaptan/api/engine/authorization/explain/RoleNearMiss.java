@@ -1,0 +1,86 @@
+package dev.kaptan.api.engine.authorization.explain;
+
+import dev.kaptan.api.engine.authorization.rbac.GrantedRole;
+import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+
+import java.util.List;
+
+/** Finds what keeps a role from allowing a request that it almost allows. */
+final class RoleNearMiss {
+
+    private RoleNearMiss() {}
+
+    /** The one thing that is missing; empty where there is more than one. */
+    static String objection(GrantedRole role, RequestInfo request) {
+        boolean here = role.namespace().isEmpty() || role.namespace().equals(request.namespace());
+        for (PolicyRule rule : role.rules()) {
+            String objection = here ? objection(rule, request) : elsewhere(role, rule, request);
+            if (!objection.isEmpty()) {
+                return objection;
+            }
+        }
+        return "";
+    }
+
+    private static String elsewhere(GrantedRole role, PolicyRule rule, RequestInfo request) {
+        return request.resourceRequest() && rule.allows(request)
+                ? "only in the namespace " + role.namespace()
+                : "";
+    }
+
+    private static String objection(PolicyRule rule, RequestInfo request) {
+        if (rule.verbs().stream().anyMatch(verb -> rule.allows(request.withVerb(verb)))) {
+            return "only " + String.join(", ", rule.verbs()) + ", not " + request.verb();
+        }
+        if (!request.resourceRequest()) {
+            return "";
+        }
+        for (String name : rule.resourceNames()) {
+            if (rule.allows(with(request, request.apiGroup(), request.subresource(), name))) {
+                return "only for the name"
+                        + (rule.resourceNames().size() == 1 ? " " : "s ")
+                        + String.join(", ", rule.resourceNames());
+            }
+        }
+        for (String group : rule.apiGroups()) {
+            if (rule.allows(with(request, group, request.subresource(), request.name()))) {
+                return "its rule names the API group %s, and %s are in %s"
+                        .formatted(shown(group), request.resource(), shown(request.apiGroup()));
+            }
+        }
+        if (!request.subresource().isEmpty()
+                && rule.allows(with(request, request.apiGroup(), "", request.name()))) {
+            return "it allows %s, not %s/%s"
+                    .formatted(request.resource(), request.resource(), request.subresource());
+        }
+        return "";
+    }
+
+    static String shown(String group) {
+        return group.isEmpty() ? "\"\"" : group;
+    }
+
+    private static RequestInfo with(
+            RequestInfo request, String group, String subresource, String name) {
+        return new RequestInfo(
+                true,
+                request.verb(),
+                "",
+                group,
+                request.apiVersion(),
+                request.namespace(),
+                request.resource(),
+                subresource,
+                name);
+    }
+
+    /** For people: rules of default roles name dozens of resources. */
+    static String shortened(List<String> texts, String wanted) {
+        if (texts.size() <= 4) {
+            return String.join(", ", texts);
+        }
+        String first = texts.contains(wanted) ? wanted : texts.getFirst();
+        return first + " and " + (texts.size() - 1) + " others";
+    }
+}

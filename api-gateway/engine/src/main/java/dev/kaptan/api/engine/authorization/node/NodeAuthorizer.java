@@ -1,0 +1,210 @@
+package dev.kaptan.api.engine.authorization.node;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.registry.ServedResources;
+
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Allows a node's agent to read what the Pods on its node use and to write the node's own objects
+ * (<a href="https://kubernetes.io/docs/reference/access-authn-authz/node/">node authorization</a>).
+ * {@code NodeRestriction} checks the written content.
+ */
+public final class NodeAuthorizer implements Authorizer {
+
+    private static final Set<String> READS = Set.of("get", "list", "watch");
+    private static final Set<String> OF_ONE_LEASE =
+            Set.of("get", "create", "update", "patch", "delete");
+    private static final Decision ALLOWED = new Decision.Allowed("");
+
+    private final PodsOnNode pods;
+    private final VolumesOnNode volumes;
+    private final NodeResourceSlices slices;
+    private final Predicate<RequestInfo> general;
+
+    /**
+     * @param general whether all agents may do it, as far as no rule of a resource's own holds
+     */
+    public NodeAuthorizer(ServedResources resources, Predicate<RequestInfo> general) {
+        this.pods = new PodsOnNode(resources);
+        this.volumes = new VolumesOnNode(resources, pods);
+        this.slices = new NodeResourceSlices(resources);
+        this.general = general;
+    }
+
+    @Override
+    public Decision authorize(User user, RequestInfo request) {
+        String node = NodeIdentity.nodeOf(user);
+        if (node == null) {
+            return refused("");
+        }
+        if (node.isEmpty()) {
+            return refused("unknown node for user \"" + user.name() + "\"");
+        }
+        return request.resourceRequest() ? resource(node, request) : refused("");
+    }
+
+    private static Decision refused(String reason) {
+        return new Decision.NoOpinion(reason);
+    }
+
+    private static Decision decided(boolean allowed, String otherwise) {
+        return allowed ? ALLOWED : refused(otherwise);
+    }
+
+    private Decision resource(String node, RequestInfo request) {
+        return switch (request.apiGroup() + "/" + request.resource()) {
+            case "/secrets" -> secret(node, request);
+            case "/configmaps" ->
+                    read(node, request, pod -> pod.configMaps().contains(request.name()));
+            case "/persistentvolumeclaims" -> claim(node, request);
+            case "/persistentvolumes" -> one(node, request, volumes.usedOn(node, request.name()));
+            case "storage.k8s.io/volumeattachments" ->
+                    one(node, request, volumes.attachedTo(node, request.name()));
+            case "resource.k8s.io/resourceclaims" -> deviceClaim(node, request);
+            case "resource.k8s.io/resourceslices" -> slice(node, request);
+            case "/serviceaccounts" -> account(node, request);
+            case "/pods" -> pod(node, request);
+            case "/nodes" -> node(node, request);
+            case "coordination.k8s.io/leases" -> lease(node, request);
+            case "storage.k8s.io/csinodes" -> csiNode(node, request);
+            default -> decided(general.test(request), "");
+        };
+    }
+
+    private Decision read(String node, RequestInfo request, Predicate<PodReferences> uses) {
+        if (!READS.contains(request.verb()) || !request.subresource().isEmpty()) {
+            return refused("can only read resources of this type");
+        }
+        if (request.namespace().isEmpty()) {
+            return refused("can only read namespaced object of this type");
+        }
+        return request.name().isEmpty()
+                ? refused("No Object name found")
+                : related(node, pods.use(node, request.namespace(), uses));
+    }
+
+    /** One that no Pod names may be for the driver of a volume. */
+    private Decision secret(String node, RequestInfo request) {
+        var direct = read(node, request, pod -> pod.secrets().contains(request.name()));
+        return direct instanceof Decision.Allowed
+                        || !READS.contains(request.verb())
+                        || request.name().isEmpty()
+                        || !request.subresource().isEmpty()
+                        || !volumes.name(node, request.namespace(), request.name())
+                ? direct
+                : ALLOWED;
+    }
+
+    private static Decision related(String node, boolean related) {
+        return decided(
+                related, "no relationship found between node '" + node + "' and this object");
+    }
+
+    /** Whether a Pod on the node uses the object that the request names. */
+    private boolean used(String node, RequestInfo request, Predicate<PodReferences> uses) {
+        return !request.name().isEmpty() && pods.use(node, request.namespace(), uses);
+    }
+
+    private Decision claim(String node, RequestInfo request) {
+        boolean used = used(node, request, pod -> pod.claims().contains(request.name()));
+        if (!request.subresource().equals("status")) {
+            return one(node, request, used);
+        }
+        return Set.of("update", "patch").contains(request.verb())
+                ? related(node, used)
+                : refused("can only get/update/patch this type");
+    }
+
+    private Decision deviceClaim(String node, RequestInfo request) {
+        boolean used = used(node, request, pod -> pod.deviceClaims().contains(request.name()));
+        return one(node, request, used);
+    }
+
+    /** {@code NodeRestriction} checks whose slices are made. */
+    private Decision slice(String node, RequestInfo request) {
+        if (!request.subresource().isEmpty()) {
+            return refused("cannot authorize ResourceSlice subresources");
+        }
+        return switch (request.verb()) {
+            case "create" -> ALLOWED;
+            case "get", "update", "patch", "delete" ->
+                    request.name().isEmpty()
+                            ? refused("No Object name found")
+                            : related(node, slices.has(node, request.name()));
+            case "watch", "list", "deletecollection" ->
+                    decided(
+                            request.selects("spec.nodeName", node),
+                            "can only list/watch/deletecollection resourceslices with nodeName"
+                                    + " field selector");
+            default ->
+                    refused(
+                            "only the following verbs are allowed for a ResourceSlice: get, watch,"
+                                    + " list, create, update, patch, delete, deletecollection");
+        };
+    }
+
+    private static Decision one(String node, RequestInfo request, boolean used) {
+        if (!request.verb().equals("get")) {
+            return refused("can only get individual resources of this type");
+        }
+        return request.subresource().isEmpty()
+                ? related(node, used)
+                : refused("cannot get subresource");
+    }
+
+    private Decision account(String node, RequestInfo request) {
+        boolean used = used(node, request, pod -> pod.serviceAccount().equals(request.name()));
+        if (request.subresource().isEmpty()) {
+            return one(node, request, used);
+        }
+        return request.subresource().equals("token") && request.verb().equals("create")
+                ? related(node, used)
+                : refused("can only create tokens for individual service accounts");
+    }
+
+    private Decision pod(String node, RequestInfo request) {
+        if (request.subresource().isEmpty() && READS.contains(request.verb())) {
+            return request.verb().equals("get")
+                    ? related(node, pods.has(node, request.namespace(), request.name()))
+                    : decided(
+                            request.selects("spec.nodeName", node),
+                            "can only list/watch pods with spec.nodeName field selector");
+        }
+        return decided(general.test(request), "");
+    }
+
+    private Decision node(String node, RequestInfo request) {
+        if (!request.subresource().isEmpty() || !READS.contains(request.verb())) {
+            return decided(general.test(request), "");
+        }
+        String asked = request.name().isEmpty() ? "all nodes" : "'" + request.name() + "'";
+        return decided(
+                request.name().equals(node),
+                "node '%s' cannot read %s, only its own Node object".formatted(node, asked));
+    }
+
+    private static Decision lease(String node, RequestInfo request) {
+        if (!OF_ONE_LEASE.contains(request.verb())) {
+            return refused("can only get, create, update, patch, or delete a node lease");
+        }
+        if (!request.namespace().equals("kube-node-lease")) {
+            return refused("can only access leases in the \"kube-node-lease\" system namespace");
+        }
+        return decided(
+                request.verb().equals("create") || request.name().equals(node),
+                "can only access node lease with the same name as the requesting node");
+    }
+
+    private static Decision csiNode(String node, RequestInfo request) {
+        if (!OF_ONE_LEASE.contains(request.verb()) || !request.subresource().isEmpty()) {
+            return refused("can only get, create, update, patch, or delete a CSINode");
+        }
+        return decided(
+                request.verb().equals("create") || request.name().equals(node),
+                "can only access CSINode with the same name as the requesting node");
+    }
+}

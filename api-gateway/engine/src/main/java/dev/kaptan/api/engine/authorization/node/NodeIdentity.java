@@ -1,0 +1,23 @@
+package dev.kaptan.api.engine.authorization.node;
+
+import dev.kaptan.api.engine.authentication.User;
+
+import org.jspecify.annotations.Nullable;
+
+/** The identity of a node's agent. */
+public final class NodeIdentity {
+
+    private static final String PREFIX = "system:node:";
+    private static final String GROUP = "system:nodes";
+
+    private NodeIdentity() {}
+
+    /**
+     * The node of an agent's user; null for other users, empty if the user name contains no node.
+     */
+    public static @Nullable String nodeOf(User user) {
+        return user.groups().contains(GROUP) && user.name().startsWith(PREFIX)
+                ? user.name().substring(PREFIX.length())
+                : null;
+    }
+}

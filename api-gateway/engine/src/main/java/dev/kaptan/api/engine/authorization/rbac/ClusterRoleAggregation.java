@@ -1,0 +1,50 @@
+package dev.kaptan.api.engine.authorization.rbac;
+
+import dev.kaptan.api.model.selector.LabelSelector;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The rules of <a
+ * href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#aggregated-clusterroles">aggregated
+ * ClusterRoles</a>: those of the ClusterRoles that they select, in the order of selectors and
+ * names.
+ */
+final class ClusterRoleAggregation {
+
+    private final List<RbacRole> byName;
+
+    ClusterRoleAggregation(Collection<RbacRole> clusterRoles) {
+        byName = clusterRoles.stream().sorted(Comparator.comparing(RbacRole::name)).toList();
+    }
+
+    /** What a ClusterRole allows; its own rules where it aggregates none. */
+    List<PolicyRule> rules(RbacRole role) {
+        var rules = new LinkedHashSet<PolicyRule>();
+        collect(role, rules, new HashSet<>());
+        return List.copyOf(rules);
+    }
+
+    /** Aggregated roles may select each other: admin has edit, which has view. */
+    private void collect(RbacRole role, Set<PolicyRule> rules, Set<String> seen) {
+        if (!seen.add(role.name())) {
+            return;
+        }
+        if (!role.aggregated()) {
+            rules.addAll(role.rules());
+            return;
+        }
+        for (LabelSelector selector : role.selectors()) {
+            for (RbacRole other : byName) {
+                if (selector.matches(other.labels())) {
+                    collect(other, rules, seen);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.kaptan.api.engine.authorization.rbac;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.registry.ServedResources;
+
+import java.util.List;
+
+/** Allows what roles allow, and {@code system:masters} everything. */
+public final class RbacAuthorizer implements Authorizer {
+
+    private static final List<String> ALL = List.of("*");
+    static final List<PolicyRule> EVERYTHING =
+            List.of(
+                    new PolicyRule(ALL, ALL, ALL, List.of(), List.of()),
+                    new PolicyRule(ALL, List.of(), List.of(), List.of(), ALL));
+
+    private final RbacPolicyCache objects;
+
+    public RbacAuthorizer(ServedResources resources) {
+        this.objects = new RbacPolicyCache(resources);
+    }
+
+    @Override
+    public Decision authorize(User user, RequestInfo request) {
+        return user.groups().contains(User.MASTERS_GROUP)
+                ? new Decision.Allowed("")
+                : policy().decide(user, request);
+    }
+
+    /** Whether a ClusterRole allows a request, regardless of bindings. */
+    public boolean allows(String clusterRole, RequestInfo request) {
+        List<PolicyRule> rules = policy().rules("", "ClusterRole", clusterRole);
+        return rules != null && rules.stream().anyMatch(rule -> rule.allows(request));
+    }
+
+    /** All rules that hold for a user in a namespace. */
+    public List<PolicyRule> rulesFor(User user, String namespace) {
+        return user.groups().contains(User.MASTERS_GROUP)
+                ? EVERYTHING
+                : List.copyOf(policy().held(user, namespace).rules());
+    }
+
+    /** All roles that a user has, in whatever namespace. */
+    public List<GrantedRole> rolesOf(User user) {
+        return policy().everywhere(user);
+    }
+
+    /**
+     * The roles that would allow a request if they were bound, those that allow the least first.
+     */
+    public List<CandidateRole> rolesAllowing(RequestInfo request) {
+        return policy().allowing(request);
+    }
+
+    RbacPolicy policy() {
+        return objects.policy();
+    }
+}

@@ -1,0 +1,75 @@
+package dev.kaptan.api.engine.authorization.rbac;
+
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A RoleBinding or, where {@code namespace} is empty, a ClusterRoleBinding.
+ *
+ * @param roleKind {@code Role} or {@code ClusterRole}
+ */
+record RbacBinding(
+        String namespace, String name, String roleKind, String roleName, List<RbacSubject> subjects) {
+
+    /**
+     * A subject of a binding.
+     *
+     * @param kind {@code User}, {@code Group} or {@code ServiceAccount}
+     * @param namespace of service accounts; empty for others
+     */
+    record RbacSubject(String kind, String namespace, String name) {
+
+        static RbacSubject user(String name) {
+            return new RbacSubject("User", "", name);
+        }
+
+        static RbacSubject group(String name) {
+            return new RbacSubject("Group", "", name);
+        }
+
+        /** As upstream prints subjects in reasons. */
+        String text() {
+            String whole = namespace.isEmpty() ? name : name + "/" + namespace;
+            return kind + " \"" + whole + "\"";
+        }
+    }
+
+    static RbacBinding of(JsonNode binding) {
+        String namespace = MetadataFields.namespace(binding);
+        return new RbacBinding(
+                namespace,
+                MetadataFields.name(binding),
+                Json.text(binding, "roleRef", "kind"),
+                Json.text(binding, "roleRef", "name"),
+                binding.path("subjects").valueStream().map(s -> subject(s, namespace)).toList());
+    }
+
+    private static RbacSubject subject(JsonNode subject, String bindingNamespace) {
+        String kind = Json.text(subject, "kind");
+        String own = Json.text(subject, "namespace");
+        String namespace = own.isEmpty() ? bindingNamespace : own;
+        return new RbacSubject(
+                kind, kind.equals("ServiceAccount") ? namespace : "", Json.text(subject, "name"));
+    }
+
+    /** As upstream prints the grant in reasons. */
+    String reason(RbacSubject subject) {
+        String own =
+                namespace.isEmpty()
+                        ? "ClusterRoleBinding \"" + name + "\""
+                        : "RoleBinding \"" + name + "/" + namespace + "\"";
+        return "RBAC: allowed by %s of %s \"%s\" to %s"
+                .formatted(own, roleKind, roleName, subject.text());
+    }
+
+    /** The error of a binding whose role does not exist. */
+    String missingRole() {
+        return "%s.%s \"%s\" not found"
+                .formatted(roleKind.toLowerCase(Locale.ROOT), RbacPolicyCache.GROUP, roleName);
+    }
+}

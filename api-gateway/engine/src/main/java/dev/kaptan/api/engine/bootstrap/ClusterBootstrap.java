@@ -1,0 +1,331 @@
+package dev.kaptan.api.engine.bootstrap;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.bootstrap.DeletedDefaultsRestorer.BuiltInObject;
+import dev.kaptan.api.engine.extension.aggregation.LocalApiServices;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.service.ServiceIpRange;
+import dev.kaptan.api.engine.registry.write.UpdateFunction;
+import dev.kaptan.api.engine.registry.write.WritePipeline;
+import dev.kaptan.api.engine.registry.write.WriteScope;
+import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Brings the first objects about; several servers may do so at the same time. */
+public final class ClusterBootstrap {
+
+    static final List<String> NAMESPACES =
+            List.of("default", "kube-system", "kube-public", "kube-node-lease");
+
+    private static final User SELF = User.of("system:apiserver", User.MASTERS_GROUP);
+
+    private static final String MANAGER = "kube-apiserver";
+    private static final String RBAC = "rbac.authorization.k8s.io";
+    private static final String FLOWS = "flowcontrol.apiserver.k8s.io";
+    private static final String LEVELS = "prioritylevelconfigurations";
+    private static final String SCHEMAS = "flowschemas";
+    private static final String NETWORKING = "networking.k8s.io";
+    private static final String RANGES = "servicecidrs";
+
+    private final ServedResources resources;
+    private final WritePipeline pipeline;
+    private final ServiceIpRange range;
+    private final int port;
+    private final LeaseEndpointReconciler servers;
+    private final FlowControlDefaults flows = FlowControlDefaults.read();
+    private final FlowSchemaStatusUpdater missingLevels;
+
+    /**
+     * @param range of the addresses of Services; the Service {@code kubernetes} has its first
+     * @param advertiseAddress where this server is reached
+     * @param hostLocal whether only this host and its Pods reach that address
+     */
+    public ClusterBootstrap(
+            ServedResources resources,
+            WritePipeline pipeline,
+            KeyValueStore store,
+            ServiceIpRange range,
+            String advertiseAddress,
+            int advertisePort,
+            boolean hostLocal,
+            Clock clock) {
+        this.resources = resources;
+        this.pipeline = pipeline;
+        this.range = range;
+        this.port = advertisePort;
+        this.servers = new LeaseEndpointReconciler(store, advertiseAddress, advertisePort, hostLocal);
+        this.missingLevels =
+                new FlowSchemaStatusUpdater(
+                        resources.require(FLOWS, "v1", SCHEMAS),
+                        resources.require(FLOWS, "v1", LEVELS),
+                        pipeline,
+                        clock,
+                        SELF,
+                        MANAGER);
+    }
+
+    /**
+     * @param extensions what extension servers have to know; empty where there are none
+     */
+    public void run(Map<String, String> extensions) {
+        together(NAMESPACES.stream().map(this::ensureNamespace));
+        together(rbac());
+        together(flowControl());
+        together(Stream.concat(extensions(extensions), missingLevels.due()));
+        together(Stream.concat(kubernetes(service()), Stream.of(this::serviceRange)));
+        if (resources.find("scheduling.k8s.io", "v1", "priorityclasses") != null) {
+            together(SystemPriorityClasses.all().stream().map(this::ensurePriorityClass));
+        }
+    }
+
+    private KubernetesService service() {
+        return new KubernetesService(range.at(0), servers.renew(), port);
+    }
+
+    /**
+     * Keeps there until it is closed what upstream's servers keep there: the Service of {@link
+     * #run}, which {@code kubectl delete all --all} takes away and Pods need to reach the API, with
+     * the servers that live as its endpoints, and what requests share the server by.
+     *
+     * <p>Unlike upstream, it also recreates deleted default roles and bindings, and everything else
+     * that {@link #run} creates (ADR 44).
+     *
+     * @param extensions as for {@link #run}
+     * @param others what else is to be looked at every few seconds
+     */
+    public BootstrapObjectRestorer restore(Map<String, String> extensions, Runnable others) {
+        var levels = flows.priorityLevels();
+        var schemas = flows.flowSchemas();
+        return new BootstrapObjectRestorer(
+                List.of(
+                        new DeletedDefaultsRestorer(() -> defaults(extensions), pipeline),
+                        () -> {
+                            kubernetes(service()).forEach(Runnable::run);
+                            levels.forEach(level -> ensure(FLOWS, "v1", LEVELS, level));
+                            schemas.forEach(schema -> ensure(FLOWS, "v1", SCHEMAS, schema));
+                            missingLevels.due().forEach(Runnable::run);
+                            serviceRange();
+                            others.run();
+                        }),
+                servers::leave);
+    }
+
+    /** Namespaces come first, because other objects are in them. */
+    private Stream<BuiltInObject> defaults(Map<String, String> extensions) {
+        var rbac = RbacDefaults.read();
+        List<ObjectNode> configMaps =
+                extensions.isEmpty()
+                        ? List.of()
+                        : List.of(ExtensionAuthConfigMap.configMap(extensions));
+        return Stream.of(
+                        defaults(
+                                "",
+                                "namespaces",
+                                NAMESPACES.stream().map(ClusterBootstrap::namespace).toList()),
+                        defaults(RBAC, "clusterroles", rbac.clusterRoles()),
+                        defaults(RBAC, "clusterrolebindings", rbac.clusterRoleBindings()),
+                        defaults(RBAC, "roles", rbac.roles()),
+                        defaults(RBAC, "rolebindings", rbac.roleBindings()),
+                        defaults("", "configmaps", configMaps),
+                        defaults(
+                                "apiregistration.k8s.io",
+                                "apiservices",
+                                LocalApiServices.ofBuiltIn(resources.kinds())),
+                        defaults(
+                                "scheduling.k8s.io",
+                                "priorityclasses",
+                                SystemPriorityClasses.all()))
+                .flatMap(each -> each);
+    }
+
+    private Stream<BuiltInObject> defaults(String group, String plural, List<ObjectNode> objects) {
+        return objects.stream().map(each -> new BuiltInObject(target(group, "v1", plural, each), each));
+    }
+
+    /** The ServiceCIDR that users may delete, but not miss. */
+    private void serviceRange() {
+        ObjectNode wanted = DefaultServiceCidr.object(range.toString());
+        ensure(NETWORKING, "v1", RANGES, wanted);
+        WriteTarget status = target(NETWORKING, "v1", RANGES, wanted).part("status");
+        UnaryOperator<ObjectNode> change = old -> DefaultServiceCidr.ready(old.deepCopy());
+        if (changes(status, change)) {
+            pipeline.write(status, WriteScope.STATUS, UpdateFunction.ofExisting(status, change));
+        }
+    }
+
+    private Runnable ensureNamespace(String name) {
+        return () -> ensure("", "v1", "namespaces", namespace(name));
+    }
+
+    private Runnable ensurePriorityClass(ObjectNode priorityClass) {
+        return () -> ensure("scheduling.k8s.io", "v1", "priorityclasses", priorityClass);
+    }
+
+    private Stream<Runnable> rbac() {
+        var defaults = RbacDefaults.read();
+        BinaryOperator<ObjectNode> rules = RbacDefaults::withMissingRules;
+        BinaryOperator<ObjectNode> subjects = RbacDefaults::withMissingSubjects;
+        return Stream.of(
+                        rbac("clusterroles", defaults.clusterRoles(), rules),
+                        rbac("clusterrolebindings", defaults.clusterRoleBindings(), subjects),
+                        rbac("roles", defaults.roles(), rules),
+                        rbac("rolebindings", defaults.roleBindings(), subjects),
+                        retire(defaults.retired()))
+                .flatMap(steps -> steps);
+    }
+
+    private Stream<Runnable> rbac(
+            String plural, List<ObjectNode> wanted, BinaryOperator<ObjectNode> merge) {
+        return wanted.stream().map(each -> () -> reconcile(RBAC, "v1", plural, each, merge));
+    }
+
+    private Stream<Runnable> retire(List<String> names) {
+        return Stream.of("clusterroles", "clusterrolebindings")
+                .map(plural -> resources.require(RBAC, "v1", plural))
+                .flatMap(resource -> names.stream().map(name -> () -> retire(resource, name)));
+    }
+
+    private static void retire(ServedResource resource, String name) {
+        String key = resource.key("", name);
+        var known = resource.base(key);
+        if (known != null && RbacDefaults.isKeptUpToDate(known.object())) {
+            // Where this fails another server was faster.
+            resource.delete(key, known.object(), known.revision());
+        }
+    }
+
+    private Stream<Runnable> flowControl() {
+        return Stream.concat(
+                flows.priorityLevels().stream().map(level -> () -> flowControl(LEVELS, level)),
+                flows.flowSchemas().stream().map(schema -> () -> flowControl(SCHEMAS, schema)));
+    }
+
+    private void flowControl(String plural, ObjectNode wanted) {
+        reconcile(FLOWS, "v1", plural, wanted, FlowControlDefaults::withSpec);
+    }
+
+    private Stream<Runnable> extensions(Map<String, String> authentication) {
+        Stream<Runnable> apiServices =
+                LocalApiServices.ofBuiltIn(resources.kinds()).stream()
+                        .map(each ->
+                                () -> ensure("apiregistration.k8s.io", "v1", "apiservices", each));
+        if (authentication.isEmpty()) {
+            return apiServices;
+        }
+        return Stream.concat(
+                apiServices,
+                Stream.of(() ->
+                        reconcile(
+                                "",
+                                "v1",
+                                "configmaps",
+                                ExtensionAuthConfigMap.configMap(authentication),
+                                ExtensionAuthConfigMap::withData)));
+    }
+
+    private Stream<Runnable> kubernetes(KubernetesService kubernetes) {
+        return Stream.of(
+                () -> ensure("", "v1", "services", kubernetes.service()),
+                () ->
+                        reconcile(
+                                "",
+                                "v1",
+                                "endpoints",
+                                kubernetes.endpoints(),
+                                KubernetesService::withSubsets),
+                () ->
+                        reconcile(
+                                "discovery.k8s.io",
+                                "v1",
+                                "endpointslices",
+                                kubernetes.endpointSlice(),
+                                KubernetesService::withEndpoints));
+    }
+
+    /** Does them at the same time: each waits for the store, which takes them together. */
+    private static void together(Stream<Runnable> steps) {
+        var failures = new ConcurrentLinkedQueue<RuntimeException>();
+        try (var executor = BlockingIoThreads.perTask("bootstrap")) {
+            steps.forEach(step ->
+                    executor.execute(() -> {
+                        try {
+                            step.run();
+                        } catch (RuntimeException e) {
+                            failures.add(e);
+                        }
+                    }));
+        }
+        RuntimeException failure = failures.poll();
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private static ObjectNode namespace(String name) {
+        ObjectNode namespace = Json.object();
+        namespace.put("apiVersion", "v1").put("kind", "Namespace");
+        namespace.putObject("metadata").put("name", name);
+        return namespace;
+    }
+
+    /** Creates an object, or changes the one that is there. */
+    private void reconcile(
+            String group,
+            String version,
+            String plural,
+            ObjectNode wanted,
+            BinaryOperator<ObjectNode> merge) {
+        WriteTarget target = target(group, version, plural, wanted);
+        UnaryOperator<ObjectNode> change = old -> merge.apply(old.deepCopy(), wanted);
+        if (!ensure(target, wanted) && changes(target, change)) {
+            pipeline.write(target, WriteScope.MAIN, UpdateFunction.ofExisting(target, change));
+        }
+    }
+
+    /** A write asks policies and webhooks, also where it changes nothing. */
+    private static boolean changes(WriteTarget target, UnaryOperator<ObjectNode> change) {
+        var known = target.resource().base(target.key());
+        return known == null || !change.apply(known.object()).equals(known.object());
+    }
+
+    private void ensure(String group, String version, String plural, ObjectNode wanted) {
+        ensure(target(group, version, plural, wanted), wanted);
+    }
+
+    /** Whether the object was created; false where it is there already. */
+    private boolean ensure(WriteTarget target, ObjectNode wanted) {
+        if (target.resource().cache().any().get(target.key()) != null) {
+            return false;
+        }
+        try {
+            pipeline.create(target, wanted.deepCopy());
+            return true;
+        } catch (ApiException e) {
+            if (e.reason().equals("AlreadyExists")) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private WriteTarget target(String group, String version, String plural, ObjectNode wanted) {
+        ServedResource resource = resources.require(group, version, plural);
+        return new WriteTarget(
+                resource, "", MetadataFields.namespace(wanted), MetadataFields.name(wanted), SELF, MANAGER, false);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.kaptan.api.engine.bootstrap;
+
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.node.ObjectNode;
+
+/** The ServiceCIDR {@code kubernetes}, which shows the range that Services get addresses from. */
+final class DefaultServiceCidr {
+
+    private DefaultServiceCidr() {}
+
+    /**
+     * @param cidr for example {@code 10.96.0.0/16}
+     */
+    static ObjectNode object(String cidr) {
+        ObjectNode range = Json.object();
+        range.put("apiVersion", "networking.k8s.io/v1").put("kind", "ServiceCIDR");
+        range.putObject("metadata").put("name", "kubernetes");
+        range.putObject("spec").putArray("cidrs").add(cidr);
+        return range;
+    }
+
+    /** The range that is there with upstream's condition. Changes {@code existing}. */
+    static ObjectNode ready(ObjectNode existing) {
+        if (Json.at(existing, "status", "conditions").isEmpty()) {
+            Json.ensureObject(existing, "status")
+                    .putArray("conditions")
+                    .addObject()
+                    .put("type", "Ready")
+                    .put("status", "True")
+                    .put("reason", "")
+                    .put("message", "Kubernetes Service CIDR is ready")
+                    .put(
+                            "lastTransitionTime",
+                            Json.text(existing, "metadata", "creationTimestamp"));
+        }
+        return existing;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.kaptan.api.engine.bootstrap;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.write.UpdateFunction;
+import dev.kaptan.api.engine.registry.write.WritePipeline;
+import dev.kaptan.api.engine.registry.write.WriteScope;
+import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.engine.storage.cache.CachedObject;
+import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Says in the status of each FlowSchema whether the priority level that it names is missing, with
+ * upstream's condition {@code Dangling}. Several servers may do so at the same time.
+ */
+final class FlowSchemaStatusUpdater {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FlowSchemaStatusUpdater.class);
+
+    private final ServedResource schemas;
+    private final ServedResource levels;
+    private final WritePipeline pipeline;
+    private final Clock clock;
+    private final User self;
+    private final String manager;
+
+    /**
+     * The revisions of schemas whose status a policy or their own errors did not let be written.
+     */
+    private final Map<String, Long> refused = new ConcurrentHashMap<>();
+
+    FlowSchemaStatusUpdater(
+            ServedResource schemas,
+            ServedResource levels,
+            WritePipeline pipeline,
+            Clock clock,
+            User self,
+            String manager) {
+        this.schemas = schemas;
+        this.levels = levels;
+        this.pipeline = pipeline;
+        this.clock = clock;
+        this.self = self;
+        this.manager = manager;
+    }
+
+    /**
+     * The writes that are due, in any order; one that is refused waits until its schema changes.
+     */
+    Stream<Runnable> due() {
+        List<CachedObject> all = schemas.cache().withOwnWrites().all(schemas.prefix(""));
+        Set<String> present = new HashSet<>();
+        all.forEach(schema -> present.add(schema.key()));
+        refused.keySet().retainAll(present);
+        return all.stream()
+                .filter(schema ->
+                        !Long.valueOf(schema.revision()).equals(refused.get(schema.key())))
+                .filter(schema -> {
+                    ObjectNode tree = schema.tree();
+                    return !condition(tree).isIn(tree);
+                })
+                .map(schema -> () -> write(schema));
+    }
+
+    private CrdCondition condition(ObjectNode schema) {
+        String level = Json.text(schema, "spec", "priorityLevelConfiguration", "name");
+        boolean missing = levels.cache().withOwnWrites().get(levels.key("", level)) == null;
+        return new CrdCondition(
+                "Dangling",
+                missing,
+                missing ? "NotFound" : "Found",
+                "This FlowSchema references the PriorityLevelConfiguration object named \"%s\" %s"
+                        .formatted(
+                                level, missing ? "but there is no such object" : "and it exists"));
+    }
+
+    private void write(CachedObject schema) {
+        String name = Json.text(schema.tree(), "metadata", "name");
+        var target = new WriteTarget(schemas, "status", "", name, self, manager, false);
+        try {
+            pipeline.write(target, WriteScope.STATUS, UpdateFunction.ofExisting(target, this::reported));
+        } catch (ApiException e) {
+            LOG.debug("the status of the FlowSchema {} is not written: {}", name, e.getMessage());
+            if (e.code() < 500) {
+                refused.put(schema.key(), schema.revision());
+            }
+        }
+    }
+
+    private ObjectNode reported(ObjectNode old) {
+        ObjectNode schema = old.deepCopy();
+        condition(schema).putInto(schema, clock.instant());
+        return schema;
+    }
+}

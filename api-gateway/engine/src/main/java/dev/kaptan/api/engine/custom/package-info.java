@@ -1,8 +1,0 @@
-/**
- * Kinds that users define: follows CustomResourceDefinitions, decides their names, serves their
- * versions and deletes their objects; it never looks into other kinds.
- */
-@NullMarked
-package dev.kaptan.api.engine.custom;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * What upstream's rules ask of requests for devices (KEP-4381) beyond their shape. It never
- * allocates devices.
- */
-@NullMarked
-package dev.kaptan.api.engine.device;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Encrypts objects on their way to the store as upstream's {@code EncryptionConfiguration} says. It
- * never writes keys to the store and never logs them.
- */
-@NullMarked
-package dev.kaptan.api.engine.encryption;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,285 @@
+package dev.kaptan.api.engine.endpoints.discovery;
+
+import dev.kaptan.api.engine.endpoints.output.OutputFormat;
+import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
+import dev.kaptan.api.engine.extension.aggregation.AggregatedGroupVersion;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kinds;
+import dev.kaptan.api.model.status.ApiException;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Answers requests for paths that name no resource. */
+public final class NonResourceHandler {
+
+    private static final List<String> FIXED_PATHS =
+            List.of(
+                    "/healthz",
+                    "/livez",
+                    "/metrics",
+                    "/openapi/v2",
+                    "/openapi/v3",
+                    "/readyz",
+                    "/version");
+
+    /**
+     * The Swagger document's other form, under the name it has now and the one kubectl asks for.
+     */
+    private static final List<String> PROTOBUF_FORMS =
+            List.of(
+                    "application/com.github.proto-openapi.spec.v2.v1.0+protobuf",
+                    "application/com.github.proto-openapi.spec.v2@v1.0+protobuf");
+
+    private static final Map<String, String> PUBLIC = Map.of("Cache-Control", "public");
+
+    /** For a year, which is the longest that RFC 2616 knows. */
+    private static final Map<String, String> IMMUTABLE =
+            Map.of("Cache-Control", "public, immutable, max-age=31536000");
+
+    /** The documents about one set of kinds. */
+    private record ApiDocuments(
+            Kinds kinds,
+            AggregatedApiDiscovery remote,
+            DiscoveryDocuments discovery,
+            OpenApiCache openApi,
+            Map<String, OpenApiCache.HashedDocument> merged) {
+
+        ApiDocuments(Kinds kinds, AggregatedApiDiscovery remote, OpenApiCache openApi) {
+            this(
+                    kinds,
+                    remote,
+                    new DiscoveryDocuments(kinds, remote),
+                    openApi,
+                    new ConcurrentHashMap<>());
+        }
+
+        static ApiDocuments of(Kinds kinds) {
+            return new ApiDocuments(kinds, new AggregatedApiDiscovery(List.of()), new OpenApiCache(kinds));
+        }
+
+        boolean isOf(Kinds served, List<AggregatedGroupVersion> versions) {
+            return kinds == served && remote.areOf(versions);
+        }
+
+        ApiDocuments with(Kinds served, List<AggregatedGroupVersion> versions) {
+            return new ApiDocuments(
+                    served,
+                    remote.areOf(versions) ? remote : new AggregatedApiDiscovery(versions),
+                    kinds == served ? openApi : openApi.with(served));
+        }
+
+        /** Not computed inside the map: building the documents would block discovery. */
+        OpenApiCache.HashedDocument v3Index() {
+            var known = merged.get("openapi/v3");
+            if (known == null) {
+                ObjectNode index = openApi.v3Index();
+                remote.putInto(index);
+                known = OpenApiCache.HashedDocument.of(Json.bytes(index));
+                merged.put("openapi/v3", known);
+            }
+            return known;
+        }
+
+        OpenApiCache.HashedDocument v3(String path) {
+            OpenApiCache.HashedDocument known = remote.openApi(path);
+            return known == null ? openApi.v3(path) : known;
+        }
+
+        /** {@code /api} or {@code /apis} in one document, encoded once. */
+        ApiResponse aggregated(AggregatedDiscoveryFormat form, List<String> groups) {
+            var document =
+                    merged.computeIfAbsent(
+                            form.version() + groups,
+                            key ->
+                                    OpenApiCache.HashedDocument.of(
+                                            Json.bytes(
+                                                    discovery.aggregated(form.version(), groups))));
+            return encoded(document, form.contentType(), PUBLIC);
+        }
+    }
+
+    private final Supplier<Kinds> kinds;
+    private final Supplier<List<AggregatedGroupVersion>> remote;
+    private final HealthEndpoints health;
+    private final String serverAddress;
+    private ApiDocuments described;
+
+    /**
+     * @param kinds that are served now
+     * @param remote versions that extension servers answer now; the same list until they change
+     * @param serverAddress host and port that {@code /api} tells clients
+     */
+    public NonResourceHandler(
+            Supplier<Kinds> kinds,
+            Supplier<List<AggregatedGroupVersion>> remote,
+            HealthChecks checks,
+            String serverAddress) {
+        this.kinds = kinds;
+        this.remote = remote;
+        this.health = new HealthEndpoints(checks);
+        this.serverAddress = serverAddress;
+        this.described = ApiDocuments.of(kinds.get());
+    }
+
+    /** Synchronized so that concurrent requests share one cache, and so one build of a document. */
+    private synchronized ApiDocuments described() {
+        ApiDocuments known = described;
+        Kinds served = kinds.get();
+        List<AggregatedGroupVersion> versions = remote.get();
+        if (!known.isOf(served, versions)) {
+            known = known.with(served, versions);
+            described = known;
+        }
+        return known;
+    }
+
+    /**
+     * @throws ApiException NotFound where nothing is at the path
+     */
+    public ApiResponse serve(ApiRequest request) {
+        List<String> parts =
+                Arrays.stream(request.info().path().split("/")).filter(p -> !p.isEmpty()).toList();
+        if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
+            throw ApiException.methodNotAllowed();
+        }
+        return switch (parts.isEmpty() ? "" : parts.getFirst()) {
+            case "" -> json(paths(described()));
+            case "version" -> only(parts, 1, json(ServerVersion.toJson()));
+            case "api" -> core(described(), request, parts);
+            case "apis" -> named(described(), request, parts);
+            case "openapi" -> openApi(described(), request, parts);
+            case "healthz", "livez", "readyz" ->
+                    health.serve(
+                            parts.getFirst(),
+                            String.join("/", parts.subList(1, parts.size())),
+                            request.query());
+            default -> throw ApiException.unknownPath();
+        };
+    }
+
+    private static ApiResponse only(List<String> parts, int length, ApiResponse response) {
+        if (parts.size() != length) {
+            throw ApiException.unknownPath();
+        }
+        return response;
+    }
+
+    private ApiResponse core(ApiDocuments described, ApiRequest request, List<String> parts) {
+        DiscoveryDocuments discovery = described.discovery();
+        if (parts.size() == 1) {
+            AggregatedDiscoveryFormat form = AggregatedDiscoveryFormat.accepted(request.accept());
+            return form == null
+                    ? json(discovery.coreVersions(serverAddress))
+                    : described.aggregated(form, List.of(""));
+        }
+        requireVersion(described.kinds(), "", parts.get(1), parts.size() == 2);
+        return json(discovery.resources("", parts.get(1)));
+    }
+
+    private static ApiResponse named(ApiDocuments described, ApiRequest request, List<String> parts) {
+        DiscoveryDocuments discovery = described.discovery();
+        if (parts.size() == 1) {
+            AggregatedDiscoveryFormat form = AggregatedDiscoveryFormat.accepted(request.accept());
+            return form == null
+                    ? json(discovery.groups())
+                    : described.aggregated(form, discovery.namedGroups());
+        }
+        String group = parts.get(1);
+        if (!discovery.namedGroups().contains(group)) {
+            throw ApiException.unknownPath();
+        }
+        if (parts.size() == 2) {
+            return json(discovery.group(group));
+        }
+        requireVersion(described.kinds(), group, parts.get(2), parts.size() == 3);
+        return json(discovery.resources(group, parts.get(2)));
+    }
+
+    private static void requireVersion(
+            Kinds kinds, String group, String version, boolean wholePath) {
+        if (!wholePath || !kinds.versions(group).contains(version)) {
+            throw ApiException.unknownPath();
+        }
+    }
+
+    private static ApiResponse openApi(
+            ApiDocuments described, ApiRequest request, List<String> parts) {
+        OpenApiCache openApi = described.openApi();
+        if (parts.size() == 2 && parts.get(1).equals("v2")) {
+            return PROTOBUF_FORMS.stream().anyMatch(request.accept()::contains)
+                    ? encoded(openApi.v2Protobuf(), PROTOBUF_FORMS.getFirst(), Map.of())
+                    : encoded(openApi.v2(), "application/json", Map.of());
+        }
+        if (parts.size() < 2 || !parts.get(1).equals("v3")) {
+            throw ApiException.unknownPath();
+        }
+        String path = String.join("/", parts.subList(2, parts.size()));
+        return path.isEmpty()
+                ? encoded(described.v3Index(), "application/json", Map.of())
+                : v3(described.v3(path), path, request.query().first("hash"));
+    }
+
+    /**
+     * A document asked for by its hash never changes; where the hash is old, the new one is told.
+     */
+    private static ApiResponse v3(OpenApiCache.HashedDocument document, String path, String hash) {
+        if (hash.isEmpty() || hash.equals(document.hash())) {
+            return encoded(document, "application/json", hash.isEmpty() ? Map.of() : IMMUTABLE);
+        }
+        return new Document(
+                301,
+                "text/plain",
+                Content.of(new byte[0]),
+                List.of(),
+                Map.of("Location", "/openapi/v3/" + path + "?hash=" + document.hash()));
+    }
+
+    private static ApiResponse encoded(
+            OpenApiCache.HashedDocument document, String contentType, Map<String, String> caching) {
+        var headers = new HashMap<>(caching);
+        headers.put("ETag", "\"" + document.hash() + "\"");
+        headers.put("Vary", "Accept");
+        return new Document(200, contentType, document.content(), List.of(), headers);
+    }
+
+    private static Document json(ObjectNode tree) {
+        return ResponseEncoder.tree(200, tree, OutputFormat.JSON, List.of());
+    }
+
+    private static ObjectNode paths(ApiDocuments described) {
+        Kinds kinds = described.kinds();
+        var paths = new ArrayList<>(List.of("/api", "/apis"));
+        for (String group : kinds.groups()) {
+            String base = group.isEmpty() ? "/api" : "/apis/" + group;
+            if (!group.isEmpty()) {
+                paths.add(base);
+            }
+            kinds.versions(group).forEach(version -> paths.add(base + "/" + version));
+        }
+        for (String group : described.remote().groups()) {
+            paths.add("/apis/" + group);
+            described
+                    .remote()
+                    .versions(group)
+                    .forEach(version -> paths.add("/apis/" + group + "/" + version));
+        }
+        paths.addAll(FIXED_PATHS);
+        ObjectNode document = Json.object();
+        ArrayNode array = document.putArray("paths");
+        paths.stream().distinct().sorted().forEach(array::add);
+        return document;
+    }
+}

@@ -1,0 +1,159 @@
+package dev.kaptan.api.engine.endpoints.discovery;
+
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.Kinds;
+import dev.kaptan.api.model.openapi.OpenApiDocuments;
+import dev.kaptan.api.model.openapi.OpenApiFragment;
+import dev.kaptan.api.model.status.ApiException;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * The OpenAPI documents of one set of kinds. Each is built once, at its first request, and from the
+ * fragments of earlier documents where a kind has not changed (ADR 45).
+ */
+final class OpenApiCache {
+
+    /** A document; the hash is upstream's: upper-case hexadecimal SHA-512. */
+    record HashedDocument(Content content, String hash) {
+        static HashedDocument of(byte[] bytes) {
+            return new HashedDocument(Content.of(bytes), DocumentHashes.entityTag(bytes));
+        }
+    }
+
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** kubectl needs a small v3 document for most commands, which must not queue behind v2. */
+    private static final Executor V2_BUILDER = builder("openapi-v2");
+
+    private static final Executor V3_BUILDER = builder("openapi-v3");
+
+    private final OpenApiDocuments documents;
+    private final Set<String> v3Paths;
+    private final Map<String, Future<HashedDocument>> built = new ConcurrentHashMap<>();
+
+    /**
+     * By kind and {@link OpenApiFragment.KindFragment#key}. The outer map is filled by the constructor only.
+     */
+    private final IdentityHashMap<Kind, Map<String, DeflatedFragment>> fragments =
+            new IdentityHashMap<>();
+
+    OpenApiCache(Kinds kinds) {
+        this(kinds, new IdentityHashMap<>());
+    }
+
+    private OpenApiCache(
+            Kinds kinds, IdentityHashMap<Kind, Map<String, DeflatedFragment>> earlier) {
+        documents = new OpenApiDocuments(kinds, ServerVersion.GIT_VERSION);
+        v3Paths = new LinkedHashSet<>(documents.v3Paths());
+        kinds.all()
+                .forEach(kind ->
+                        fragments.put(kind, earlier.getOrDefault(kind, new ConcurrentHashMap<>())));
+    }
+
+    /**
+     * One platform thread: only one fragment at a time is a tree in the heap, and the operating
+     * system preempts the work, which on a virtual thread would keep a carrier from other requests.
+     */
+    private static Executor builder(String name) {
+        return new ThreadPoolExecutor(
+                0,
+                1,
+                IDLE_TIMEOUT.toSeconds(),
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name(name).factory());
+    }
+
+    /** A cache for other kinds, which keeps the fragments and v3 documents that stay the same. */
+    OpenApiCache with(Kinds others) {
+        var next = new OpenApiCache(others, fragments);
+        for (String path : v3Paths) {
+            var document = built.get(path);
+            if (document != null && next.documents.hasSameV3(path, documents)) {
+                next.built.put(path, document);
+            }
+        }
+        return next;
+    }
+
+    HashedDocument v2() {
+        return encoded("v2", V2_BUILDER, documents::v2);
+    }
+
+    HashedDocument v2Protobuf() {
+        return encoded("v2 protobuf", V2_BUILDER, documents::v2Protobuf);
+    }
+
+    /**
+     * @throws ApiException NotFound where there is no such path
+     */
+    HashedDocument v3(String path) {
+        if (!v3Paths.contains(path)) {
+            throw ApiException.unknownPath();
+        }
+        return encoded(path, V3_BUILDER, () -> documents.v3(path));
+    }
+
+    /** {@code /openapi/v3}: where the documents are, with a hash that changes when they do. */
+    ObjectNode v3Index() {
+        ObjectNode index = Json.object();
+        ObjectNode paths = index.putObject("paths");
+        for (String path : v3Paths) {
+            paths.putObject(path)
+                    .put("serverRelativeURL", "/openapi/v3/" + path + "?hash=" + v3(path).hash());
+        }
+        return index;
+    }
+
+    private HashedDocument encoded(String name, Executor builder, Supplier<List<OpenApiFragment>> document) {
+        Future<HashedDocument> pending =
+                built.computeIfAbsent(
+                        name,
+                        absent ->
+                                CompletableFuture.supplyAsync(
+                                        () -> build(document.get()), builder));
+        try {
+            return pending.get();
+        } catch (ExecutionException failed) {
+            built.remove(name, pending);
+            throw ApiException.internalError(Objects.requireNonNullElse(failed.getCause(), failed));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ApiException.timeout("the OpenAPI document is still being built", 1);
+        }
+    }
+
+    private HashedDocument build(List<OpenApiFragment> document) {
+        var whole = new CompressedDocument(document.stream().map(this::deflated).toList());
+        return new HashedDocument(whole, whole.hash());
+    }
+
+    private DeflatedFragment deflated(OpenApiFragment fragment) {
+        return switch (fragment) {
+            case OpenApiFragment.SharedFragment(var bytes) -> DeflatedFragment.of(bytes.get());
+            case OpenApiFragment.KindFragment(Kind kind, String key, var bytes) ->
+                    Objects.requireNonNull(fragments.get(kind))
+                            .computeIfAbsent(key, absent -> DeflatedFragment.of(bytes.get()));
+        };
+    }
+}

@@ -1,0 +1,80 @@
+package dev.kaptan.api.engine.endpoints.flowcontrol;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * All FlowSchemas and priority levels at one moment, as <a
+ * href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/">API Priority and
+ * Fairness</a> defines them. Immutable; a change makes a new instance.
+ */
+public final class FlowControlRules {
+
+    /** Knows no schema. */
+    public static final FlowControlRules NONE = new FlowControlRules(List.of(), List.of());
+
+    private record SchemaWithLevel(FlowSchema schema, PriorityLevel level) {}
+
+    private final List<PriorityLevel> levels;
+    private final List<SchemaWithLevel> schemas;
+
+    FlowControlRules(Collection<FlowSchema> schemas, Collection<PriorityLevel> levels) {
+        this.levels = List.copyOf(levels);
+        Map<String, PriorityLevel> byName =
+                levels.stream().collect(Collectors.toMap(PriorityLevel::name, Function.identity()));
+        var known = new ArrayList<SchemaWithLevel>();
+        for (FlowSchema schema : schemas) {
+            PriorityLevel level = byName.get(schema.level());
+            if (level != null) {
+                known.add(new SchemaWithLevel(schema, level));
+            }
+        }
+        known.sort(
+                Comparator.comparingInt((SchemaWithLevel entry) -> entry.schema().precedence())
+                        .thenComparing(entry -> entry.schema().name()));
+        this.schemas = List.copyOf(known);
+    }
+
+    /** Reads objects as they are stored. */
+    public static FlowControlRules of(List<ObjectNode> schemas, List<ObjectNode> levels) {
+        return new FlowControlRules(
+                schemas.stream().map(FlowSchema::of).toList(),
+                levels.stream().map(PriorityLevel::of).toList());
+    }
+
+    public List<PriorityLevel> levels() {
+        return levels;
+    }
+
+    /**
+     * The flow of a request, by the first schema that matches. A schema whose level does not exist
+     * matches nothing.
+     *
+     * @return null where no schema matches, which upstream's mandatory {@code catch-all} prevents
+     */
+    public @Nullable RequestClassification flow(User user, RequestInfo request) {
+        for (SchemaWithLevel entry : schemas) {
+            FlowSchema schema = entry.schema();
+            if (schema.matches(user, request)) {
+                return new RequestClassification(
+                        entry.level(),
+                        schema.name(),
+                        schema.uid(),
+                        schema.distinguisher().flow(user, request));
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,60 @@
+package dev.kaptan.api.engine.endpoints.loopback;
+
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Queue;
+
+/**
+ * An error that a test asked for.
+ *
+ * @param method of the request that gets it
+ * @param path how the path of that request ends
+ * @param code of the answer, 400 to 599
+ */
+record InjectedError(String method, String path, int code) {
+    InjectedError {
+        if (code < 400 || code > 599) {
+            throw new IllegalArgumentException("code must be 400 to 599, not " + code);
+        }
+    }
+
+    /** Removes the first fault for a request; null if there is none. */
+    static @Nullable InjectedError take(Queue<InjectedError> faults, LoopbackExchange call) {
+        for (var fault : faults) {
+            if (fault.isFor(call) && faults.remove(fault)) {
+                return fault;
+            }
+        }
+        return null;
+    }
+
+    private boolean isFor(LoopbackExchange call) {
+        return method.equals(call.method()) && call.path().endsWith(path);
+    }
+
+    ApiException failure() {
+        return ApiException.of(
+                new Status(Status.FAILURE, "the test asked for this error", reason(), null, code));
+    }
+
+    /** Upstream's <a href="https://pkg.go.dev/k8s.io/apimachinery/pkg/apis/meta/v1">reasons</a>. */
+    private String reason() {
+        return switch (code) {
+            case 400 -> "BadRequest";
+            case 401 -> "Unauthorized";
+            case 403 -> "Forbidden";
+            case 404 -> "NotFound";
+            case 409 -> "Conflict";
+            case 410 -> "Expired";
+            case 422 -> "Invalid";
+            case 429 -> "TooManyRequests";
+            case 500 -> "InternalError";
+            case 503 -> "ServiceUnavailable";
+            case 504 -> "Timeout";
+            default -> "";
+        };
+    }
+}

@@ -1,0 +1,55 @@
+package dev.kaptan.api.engine.endpoints.output;
+
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
+import dev.kaptan.api.engine.storage.cache.CachedObject;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A list that is written object by object from the bytes that the cache holds.
+ *
+ * @param length in bytes; kept, since counting them reads every object
+ */
+record CachedJsonListContent(byte[] head, List<CachedObject> objects, long length) implements Content {
+
+    private static final byte[] TAIL = {']', '}'};
+
+    static CachedJsonListContent of(Kind kind, ObjectNode metadata, List<CachedObject> objects) {
+        ObjectNode list = Json.object();
+        list.put("kind", kind.listKind()).put("apiVersion", kind.apiVersion());
+        list.set("metadata", metadata);
+        list.putArray("items");
+        byte[] empty = Json.bytes(list);
+        byte[] head = Arrays.copyOf(empty, empty.length - TAIL.length);
+        long commas = Math.max(0, objects.size() - 1);
+        long bytes = objects.stream().mapToLong(object -> object.json().length()).sum();
+        return new CachedJsonListContent(head, objects, empty.length + bytes + commas);
+    }
+
+    /** The objects are the cache's own. */
+    @Override
+    public long memory() {
+        return head.length;
+    }
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+        out.write(head);
+        boolean first = true;
+        for (CachedObject object : objects) {
+            if (!first) {
+                out.write(',');
+            }
+            first = false;
+            object.json().writeTo(out);
+        }
+        out.write(TAIL);
+    }
+}

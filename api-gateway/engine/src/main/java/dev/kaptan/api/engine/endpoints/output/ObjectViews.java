@@ -1,0 +1,61 @@
+package dev.kaptan.api.engine.endpoints.output;
+
+import dev.kaptan.api.engine.endpoints.output.OutputFormat.IncludeObjectPolicy;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.table.TableConverter;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.util.List;
+
+/** Objects as other documents: PartialObjectMetadata and Table of {@code meta.k8s.io/v1}. */
+final class ObjectViews {
+
+    private static final String API_VERSION = "meta.k8s.io/v1";
+
+    private ObjectViews() {}
+
+    static ObjectNode partialMetadata(ObjectNode object) {
+        ObjectNode partial = Json.object();
+        partial.put("kind", "PartialObjectMetadata").put("apiVersion", API_VERSION);
+        partial.set("metadata", object.path("metadata"));
+        return partial;
+    }
+
+    /** A table of objects, one row each. */
+    static ObjectNode table(
+            Kind kind,
+            ObjectNode metadata,
+            List<ObjectNode> objects,
+            IncludeObjectPolicy include,
+            Clock clock) {
+        ObjectNode table = emptyTable(kind, metadata);
+        ArrayNode rows = table.withArray("rows");
+        objects.forEach(object -> rows.add(row(kind, object, include, clock)));
+        return table;
+    }
+
+    /** A table whose last field is the array for its rows. */
+    static ObjectNode emptyTable(Kind kind, ObjectNode metadata) {
+        ObjectNode table = Json.object();
+        table.put("kind", "Table").put("apiVersion", API_VERSION);
+        table.set("metadata", metadata);
+        table.set("columnDefinitions", TableConverter.columnDefinitions(kind));
+        table.putArray("rows");
+        return table;
+    }
+
+    static ObjectNode row(Kind kind, ObjectNode object, IncludeObjectPolicy include, Clock clock) {
+        ObjectNode row = Json.object();
+        row.set("cells", TableConverter.cells(kind, object, clock.instant()));
+        switch (include) {
+            case NONE -> {}
+            case METADATA -> row.set("object", partialMetadata(object));
+            case OBJECT -> row.set("object", object);
+        }
+        return row;
+    }
+}

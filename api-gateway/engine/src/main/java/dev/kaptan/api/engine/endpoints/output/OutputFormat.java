@@ -1,0 +1,204 @@
+package dev.kaptan.api.engine.endpoints.output;
+
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.status.ApiException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What the client accepts, of the things we can write.
+ *
+ * @param include how much of each object a table's rows carry
+ */
+public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include) {
+
+    /** How trees become text. */
+    public enum Syntax {
+        JSON("application/json"),
+        YAML("application/yaml"),
+        PROTOBUF("application/vnd.kubernetes.protobuf");
+
+        private final String mediaType;
+
+        Syntax(String mediaType) {
+            this.mediaType = mediaType;
+        }
+
+        public String mediaType() {
+            return mediaType;
+        }
+    }
+
+    /** What is shown of objects. */
+    public enum View {
+        OBJECT,
+        TABLE,
+        METADATA
+    }
+
+    /** {@code includeObject=} of table requests. */
+    public enum IncludeObjectPolicy {
+        NONE,
+        METADATA,
+        OBJECT
+    }
+
+    public static final OutputFormat JSON =
+            new OutputFormat(Syntax.JSON, View.OBJECT, IncludeObjectPolicy.METADATA);
+
+    private static final String STREAM = ";stream=watch";
+
+    private static final List<String> OFFERED =
+            Arrays.stream(Syntax.values()).map(Syntax::mediaType).toList();
+
+    private static final List<String> OFFERED_STREAMS =
+            List.of(Syntax.JSON.mediaType() + STREAM, Syntax.PROTOBUF.mediaType() + STREAM);
+
+    /**
+     * Picks the first clause of the Accept header that can be served. Objects of custom kinds have
+     * no protobuf form, their metadata has.
+     *
+     * @throws ApiException NotAcceptable where there is none
+     */
+    public static OutputFormat negotiate(Kind kind, ApiRequest request) {
+        return negotiate(request, format -> kind.typed() || !format.objectInProtobuf());
+    }
+
+    /**
+     * As {@link #negotiate(Kind, ApiRequest)}, for answers that have no table: reviews, tokens,
+     * evictions.
+     */
+    public static OutputFormat negotiateObject(ApiRequest request) {
+        return negotiate(request, format -> format.view() != View.TABLE);
+    }
+
+    /**
+     * As {@link #negotiate(Kind, ApiRequest)}, for the events of a watch.
+     *
+     * @throws ApiException NotAcceptable where the client wants what has no events: YAML
+     */
+    public static OutputFormat negotiateWatch(Kind kind, ApiRequest request) {
+        OutputFormat format = negotiate(kind, request);
+        if (format.syntax() == Syntax.YAML) {
+            throw ApiException.notAcceptable(OFFERED_STREAMS);
+        }
+        return format;
+    }
+
+    /**
+     * How a Status is written that ends a request.
+     *
+     * @param accept the Accept header; JSON answers one that asks for nothing that there is
+     */
+    public static OutputFormat ofStatus(String accept) {
+        return accepted(accept, IncludeObjectPolicy.METADATA)
+                .filter(format -> format.view() == View.OBJECT)
+                .findFirst()
+                .orElse(JSON);
+    }
+
+    private static OutputFormat negotiate(ApiRequest request, Predicate<OutputFormat> offered) {
+        IncludeObjectPolicy include = include(request.query().first("includeObject"));
+        return accepted(request.accept(), include)
+                .filter(offered)
+                .findFirst()
+                .orElseThrow(() -> ApiException.notAcceptable(OFFERED));
+    }
+
+    /** What there is of what a client accepts, the most wanted first. */
+    private static Stream<OutputFormat> accepted(String accept, IncludeObjectPolicy include) {
+        return Arrays.stream(accept.split(","))
+                .map(AcceptClause::parse)
+                .sorted(Comparator.comparingDouble(AcceptClause::quality).reversed())
+                .map(clause -> clause.format(include))
+                .filter(Objects::nonNull);
+    }
+
+    private boolean objectInProtobuf() {
+        return syntax == Syntax.PROTOBUF && view == View.OBJECT;
+    }
+
+    /** The media type of a watch's events. */
+    public String streamType() {
+        return syntax == Syntax.JSON ? syntax.mediaType() : syntax.mediaType() + STREAM;
+    }
+
+    private static IncludeObjectPolicy include(String parameter) {
+        return switch (parameter) {
+            case "", "Metadata" -> IncludeObjectPolicy.METADATA;
+            case "None" -> IncludeObjectPolicy.NONE;
+            case "Object" -> IncludeObjectPolicy.OBJECT;
+            default ->
+                    throw ApiException.badRequest(
+                            "unrecognized includeObject value: \"" + parameter + "\"");
+        };
+    }
+
+    /** One alternative of an Accept header. */
+    private record AcceptClause(String type, Map<String, String> parameters) {
+
+        static AcceptClause parse(String text) {
+            String[] parts = text.strip().split(";");
+            var parameters = new TreeMap<String, String>();
+            for (String part : Arrays.asList(parts).subList(1, parts.length)) {
+                int equals = part.indexOf('=');
+                if (equals > 0) {
+                    parameters.put(
+                            part.substring(0, equals).strip(), part.substring(equals + 1).strip());
+                }
+            }
+            return new AcceptClause(parts[0].strip(), parameters);
+        }
+
+        double quality() {
+            try {
+                return Double.parseDouble(parameters.getOrDefault("q", "1"));
+            } catch (NumberFormatException e) {
+                return 0;
+            }
+        }
+
+        @Nullable OutputFormat format(IncludeObjectPolicy include) {
+            Syntax syntax = syntax();
+            View view = view();
+            boolean served = syntax != Syntax.PROTOBUF || view != View.TABLE;
+            return syntax == null || view == null || !served
+                    ? null
+                    : new OutputFormat(syntax, view, include);
+        }
+
+        private @Nullable Syntax syntax() {
+            return switch (type) {
+                case "application/json", "*/*", "application/*", "" -> Syntax.JSON;
+                case "application/yaml" -> Syntax.YAML;
+                case "application/vnd.kubernetes.protobuf" -> Syntax.PROTOBUF;
+                default -> null;
+            };
+        }
+
+        private @Nullable View view() {
+            if (!parameters.containsKey("as")) {
+                return View.OBJECT;
+            }
+            if (!parameters.getOrDefault("g", "").equals("meta.k8s.io")
+                    || !parameters.getOrDefault("v", "").startsWith("v1")) {
+                return null;
+            }
+            return switch (parameters.get("as")) {
+                case "Table" -> View.TABLE;
+                case "PartialObjectMetadata", "PartialObjectMetadataList" -> View.METADATA;
+                default -> null;
+            };
+        }
+    }
+}

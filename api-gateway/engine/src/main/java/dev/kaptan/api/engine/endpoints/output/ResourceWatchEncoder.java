@@ -1,0 +1,125 @@
+package dev.kaptan.api.engine.endpoints.output;
+
+import dev.kaptan.api.engine.endpoints.output.OutputFormat.Syntax;
+import dev.kaptan.api.engine.endpoints.output.OutputFormat.View;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.storage.cache.CachedObject;
+import dev.kaptan.api.engine.storage.cache.WatchEventEncoder;
+import dev.kaptan.api.engine.storage.cache.WatchEventType;
+import dev.kaptan.api.engine.storage.object.JsonWithResourceVersion;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.protobuf.ProtobufEncoder;
+import dev.kaptan.api.model.status.Status;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.util.List;
+
+/** Watch events of one version of a resource in one format. */
+public final class ResourceWatchEncoder implements WatchEventEncoder {
+
+    private static final String INITIAL_EVENTS_END = "k8s.io/initial-events-end";
+
+    private final ServedResource resource;
+    private final Kind kind;
+    private final OutputFormat format;
+    private final Clock clock;
+    private final @Nullable ProtobufEncoder protobuf;
+
+    public ResourceWatchEncoder(ServedResource resource, OutputFormat format, Clock clock) {
+        this.resource = resource;
+        this.kind = resource.kind();
+        this.format = format;
+        this.clock = clock;
+        this.protobuf =
+                format.syntax() == Syntax.PROTOBUF
+                        ? ProtobufResponses.form(kind, format.view())
+                        : null;
+    }
+
+    @Override
+    public byte[] frame(WatchEventType type, CachedObject object) {
+        CachedObject served = resource.served(object);
+        if (protobuf != null) {
+            return ProtobufEncoder.event(type.name(), protobuf.object(served.json().bytes()));
+        }
+        return switch (format.view()) {
+            case OBJECT -> frame(type, served.json());
+            case METADATA -> frame(type, ObjectViews.partialMetadata(served.tree()));
+            case TABLE -> frame(type, table(served.revision(), List.of(served.tree())));
+        };
+    }
+
+    private static byte[] frame(WatchEventType type, ObjectNode object) {
+        return frame(type.name(), Json.bytes(object));
+    }
+
+    private static byte[] frame(WatchEventType type, JsonWithResourceVersion object) {
+        byte[] head = head(type.name());
+        byte[] frame = new byte[head.length + object.length() + 1];
+        System.arraycopy(head, 0, frame, 0, head.length);
+        object.copyTo(frame, head.length);
+        frame[frame.length - 1] = '}';
+        return frame;
+    }
+
+    private ObjectNode table(long revision, List<ObjectNode> objects) {
+        ObjectNode metadata = Json.object().put("resourceVersion", Long.toString(revision));
+        return ObjectViews.table(kind, metadata, objects, format.include(), clock);
+    }
+
+    private static byte[] frame(String type, byte[] object) {
+        byte[] head = head(type);
+        byte[] frame = new byte[head.length + object.length + 1];
+        System.arraycopy(head, 0, frame, 0, head.length);
+        System.arraycopy(object, 0, frame, head.length, object.length);
+        frame[frame.length - 1] = '}';
+        return frame;
+    }
+
+    private static byte[] head(String type) {
+        return ("{\"type\":\"" + type + "\",\"object\":").getBytes(US_ASCII);
+    }
+
+    @Override
+    public byte[] bookmark(long revision, boolean initialEventsEnd) {
+        if (format.view() == View.TABLE) {
+            return frame("BOOKMARK", Json.bytes(table(revision, List.of())));
+        }
+        ObjectNode object = Json.object();
+        object.put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
+        ObjectNode metadata = object.putObject("metadata");
+        metadata.put("resourceVersion", Long.toString(revision)).putNull("creationTimestamp");
+        if (initialEventsEnd) {
+            metadata.putObject("annotations").put(INITIAL_EVENTS_END, "true");
+        }
+        if (protobuf != null) {
+            return ProtobufEncoder.event("BOOKMARK", protobuf.object(Json.bytes(object)));
+        }
+        boolean partial = format.view() == View.METADATA;
+        return frame("BOOKMARK", Json.bytes(partial ? ObjectViews.partialMetadata(object) : object));
+    }
+
+    @Override
+    public byte[] error(Status status) {
+        return protobuf == null
+                ? frame("ERROR", Json.bytes(status.toJson()))
+                : ProtobufEncoder.event("ERROR", ProtobufResponses.document(status.toJson()));
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ResourceWatchEncoder form && form.kind == kind && form.format.equals(format);
+    }
+
+    @Override
+    public int hashCode() {
+        return format.hashCode();
+    }
+}

@@ -1,0 +1,155 @@
+package dev.kaptan.api.engine.endpoints.output;
+
+import dev.kaptan.api.engine.endpoints.output.OutputFormat.Syntax;
+import dev.kaptan.api.engine.endpoints.output.OutputFormat.View;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
+import dev.kaptan.api.engine.storage.cache.CachedObject;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.status.Status;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** Encodes objects, lists and trees in the negotiated format. */
+public final class ResponseEncoder {
+
+    private final Clock clock;
+
+    public ResponseEncoder(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** An object by its JSON, which is sent as it is where the format allows. */
+    public Document object(Kind kind, byte[] json, OutputFormat format) {
+        if (format.view() == View.OBJECT && format.syntax() == Syntax.JSON) {
+            return document(200, Syntax.JSON, Content.of(json), List.of());
+        }
+        if (format.syntax() == Syntax.PROTOBUF) {
+            return protobuf(200, kind, json, format, List.of());
+        }
+        return object(200, kind, Json.parseObject(json), format, List.of());
+    }
+
+    public Document object(
+            int code, Kind kind, ObjectNode object, OutputFormat format, List<String> warnings) {
+        return format.syntax() == Syntax.PROTOBUF
+                ? protobuf(code, kind, Json.bytes(object), format, warnings)
+                : tree(code, viewed(kind, object, format), format, warnings);
+    }
+
+    private static Document protobuf(
+            int code, Kind kind, byte[] json, OutputFormat format, List<String> warnings) {
+        byte[] bytes = ProtobufResponses.form(kind, format.view()).object(json);
+        return document(code, Syntax.PROTOBUF, Content.of(bytes), warnings);
+    }
+
+    private ObjectNode viewed(Kind kind, ObjectNode object, OutputFormat format) {
+        return switch (format.view()) {
+            case OBJECT -> object;
+            case METADATA -> ObjectViews.partialMetadata(object);
+            case TABLE ->
+                    ObjectViews.table(
+                            kind,
+                            tableMetadata(object.path("metadata")),
+                            List.of(object),
+                            format.include(),
+                            clock);
+        };
+    }
+
+    private static ObjectNode tableMetadata(JsonNode metadata) {
+        ObjectNode kept = Json.object();
+        kept.put("resourceVersion", metadata.path("resourceVersion").asString(""));
+        return kept;
+    }
+
+    /** A document that no view applies to. */
+    public static Document tree(
+            int code, JsonNode tree, OutputFormat format, List<String> warnings) {
+        byte[] bytes =
+                switch (format.syntax()) {
+                    case JSON -> Json.bytes(tree);
+                    case YAML -> Yaml.bytes(tree);
+                    case PROTOBUF -> ProtobufResponses.document(tree);
+                };
+        return document(code, format.syntax(), Content.of(bytes), warnings);
+    }
+
+    public static Document status(Status status, OutputFormat format) {
+        return tree(status.code(), status.toJson(), format, List.of());
+    }
+
+    /**
+     * A list.
+     *
+     * @param metadata ListMeta: resourceVersion, continue, remainingItemCount
+     */
+    public Document list(
+            Kind kind, List<CachedObject> objects, ObjectNode metadata, OutputFormat format) {
+        if (format.view() == View.OBJECT && format.syntax() == Syntax.JSON) {
+            return document(200, Syntax.JSON, CachedJsonListContent.of(kind, metadata, objects), List.of());
+        }
+        if (format.syntax() == Syntax.PROTOBUF) {
+            var form = ProtobufResponses.form(kind, format.view());
+            String listKind = ProtobufResponses.listKind(kind, format.view());
+            var content = new ProtobufResponses.ProtobufListContent(form, listKind, metadata, objects);
+            return document(200, Syntax.PROTOBUF, content, List.of());
+        }
+        ObjectNode shell = shell(kind, metadata, format.view());
+        if (objects.isEmpty()) {
+            return tree(200, shell, format, List.of());
+        }
+        var content = new TranscodedListContent(shell, objects, item(kind, format), format.syntax());
+        return document(200, format.syntax(), content, List.of());
+    }
+
+    /** A list of objects that are not stored. */
+    public Document computedList(Kind kind, List<ObjectNode> objects, OutputFormat format) {
+        if (format.syntax() == Syntax.PROTOBUF) {
+            byte[] bytes = ProtobufResponses.list(kind, format.view(), objects);
+            return document(200, Syntax.PROTOBUF, Content.of(bytes), List.of());
+        }
+        ObjectNode list = shell(kind, Json.object(), format.view());
+        ArrayNode items = list.withArray(format.view() == View.TABLE ? "rows" : "items");
+        objects.stream().map(item(kind, format)).forEach(items::add);
+        return tree(200, list, format, List.of());
+    }
+
+    /** A list without items, whose last field is the array for them. */
+    private static ObjectNode shell(Kind kind, ObjectNode metadata, View view) {
+        return switch (view) {
+            case OBJECT -> list(kind.listKind(), kind.apiVersion(), metadata);
+            case METADATA -> list("PartialObjectMetadataList", "meta.k8s.io/v1", metadata);
+            case TABLE -> ObjectViews.emptyTable(kind, metadata);
+        };
+    }
+
+    private UnaryOperator<ObjectNode> item(Kind kind, OutputFormat format) {
+        return switch (format.view()) {
+            case OBJECT -> object -> object;
+            case METADATA -> ObjectViews::partialMetadata;
+            case TABLE -> object -> ObjectViews.row(kind, object, format.include(), clock);
+        };
+    }
+
+    private static ObjectNode list(String kind, String apiVersion, ObjectNode metadata) {
+        ObjectNode list = Json.object();
+        list.put("kind", kind).put("apiVersion", apiVersion).set("metadata", metadata);
+        list.putArray("items");
+        return list;
+    }
+
+    private static Document document(
+            int code, Syntax syntax, Content content, List<String> warnings) {
+        return new Document(code, syntax.mediaType(), content, warnings, Map.of());
+    }
+}

@@ -1,0 +1,120 @@
+package dev.kaptan.api.engine.endpoints.request;
+
+import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.selector.FieldSelector;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Reads {@link RequestInfo} off a request line by the rules of upstream's <a
+ * href="https://pkg.go.dev/k8s.io/apiserver/pkg/endpoints/request#RequestInfoFactory">RequestInfoFactory</a>.
+ */
+public final class RequestInfoFactory {
+
+    private static final Set<String> SPECIAL_VERBS = Set.of("proxy", "watch");
+    private static final Set<String> SELECTING_VERBS = Set.of("list", "watch", "deletecollection");
+    private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
+
+    private RequestInfoFactory() {}
+
+    /**
+     * @param method the HTTP method, upper-case
+     * @param path the decoded path, without the query
+     */
+    public static RequestInfo parse(String method, String path, QueryParameters query) {
+        List<String> parts =
+                Arrays.stream(path.split("/", -1)).filter(part -> !part.isEmpty()).toList();
+        boolean core = !parts.isEmpty() && parts.getFirst().equals("api");
+        boolean grouped = !parts.isEmpty() && parts.getFirst().equals("apis");
+        if ((core && parts.size() >= 3) || (grouped && parts.size() >= 4)) {
+            String group = core ? "" : parts.get(1);
+            String version = parts.get(core ? 1 : 2);
+            return resource(
+                    method, path, query, group, version, parts.subList(core ? 2 : 3, parts.size()));
+        }
+        return nonResource(method, path, parts, core, grouped);
+    }
+
+    private static RequestInfo nonResource(
+            String method, String path, List<String> parts, boolean core, boolean grouped) {
+        String group = grouped && parts.size() > 1 ? parts.get(1) : "";
+        int versionAt = core ? 1 : 2;
+        String version = (core || grouped) && parts.size() > versionAt ? parts.get(versionAt) : "";
+        return new RequestInfo(
+                false,
+                method.toLowerCase(java.util.Locale.ROOT),
+                path,
+                group,
+                version,
+                "",
+                "",
+                "",
+                "");
+    }
+
+    private static RequestInfo resource(
+            String method,
+            String path,
+            QueryParameters query,
+            String group,
+            String version,
+            List<String> rest) {
+        String special =
+                SPECIAL_VERBS.contains(rest.getFirst()) && rest.size() > 1 ? rest.getFirst() : "";
+        List<String> parts = special.isEmpty() ? rest : rest.subList(1, rest.size());
+        String namespace = "";
+        if (parts.getFirst().equals("namespaces") && parts.size() > 1) {
+            namespace = parts.get(1);
+            if (parts.size() > 2 && !NAMESPACE_SUBRESOURCES.contains(parts.get(2))) {
+                parts = parts.subList(2, parts.size());
+            }
+        }
+        String resource = parts.getFirst();
+        String name = parts.size() > 1 ? parts.get(1) : "";
+        String subresource = parts.size() > 2 && special.isEmpty() ? parts.get(2) : "";
+        String verb = special.isEmpty() ? verb(method, name.isEmpty(), query) : special;
+        if (verb.equals("list") || (verb.equals("watch") && special.isEmpty())) {
+            name = nameSelected(query);
+        }
+        var info =
+                new RequestInfo(
+                        true, verb, path, group, version, namespace, resource, subresource, name);
+        return SELECTING_VERBS.contains(verb) && special.isEmpty()
+                ? info.selecting(query.first("fieldSelector"), query.first("labelSelector"))
+                : info;
+    }
+
+    private static String verb(String method, boolean collection, QueryParameters query) {
+        return switch (method) {
+            case "POST" -> "create";
+            case "PUT" -> "update";
+            case "PATCH" -> "patch";
+            case "DELETE" -> collection ? "deletecollection" : "delete";
+            case "GET", "HEAD" -> collection ? (query.flag("watch") ? "watch" : "list") : "get";
+            default -> "";
+        };
+    }
+
+    /**
+     * The object that {@code fieldSelector=metadata.name=x} of a list or watch names; rules with
+     * {@code resourceNames} allow such requests.
+     */
+    private static String nameSelected(QueryParameters query) {
+        String selector = query.first("fieldSelector");
+        if (selector.isEmpty()) {
+            return "";
+        }
+        try {
+            return FieldSelector.parse(selector).requirements().stream()
+                    .filter(each -> each.field().equals("metadata.name") && !each.negated())
+                    .map(FieldSelector.Requirement::value)
+                    .findFirst()
+                    .filter(name -> NameValidation.pathSegment(name).isEmpty())
+                    .orElse("");
+        } catch (IllegalArgumentException refusedLater) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package dev.kaptan.api.engine.extension.aggregation;
+
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.registry.ResourceRegistry;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.write.ObjectDeletion;
+import dev.kaptan.api.engine.registry.write.WritePipeline;
+import dev.kaptan.api.engine.storage.cache.CacheSyncLoop;
+import dev.kaptan.api.engine.storage.cache.CachedObject;
+import dev.kaptan.api.engine.storage.cache.ObjectSelection;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.builtin.extension.ApiServiceStrategy;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Follows the APIServices, and knows which requests go to the Service of one. */
+public final class ApiAggregator implements AutoCloseable {
+
+    private static final Duration IDLE = Duration.ofMinutes(10);
+
+    private static final Comparator<AggregatedGroupVersion> MOST_IMPORTANT_FIRST =
+            Comparator.comparingInt(AggregatedGroupVersion::groupPriority)
+                    .reversed()
+                    .thenComparing(AggregatedGroupVersion::group)
+                    .thenComparing(
+                            Comparator.comparingInt(AggregatedGroupVersion::versionPriority).reversed());
+
+    private final ServedResource apiServices;
+    private final ApiServiceEndpointResolver services;
+    private final ApiServiceWriter writer;
+    private final ExtensionServerInvoker caller;
+    private final CrdRegistrationController custom;
+    private final CacheSyncLoop follower;
+
+    /** By the path of the version; replaced as a whole. */
+    private volatile Map<String, ApiServiceMonitor> remote = Map.of();
+
+    private volatile List<AggregatedGroupVersion> versions = List.of();
+
+    public ApiAggregator(
+            ResourceRegistry registry,
+            WritePipeline pipeline,
+            ObjectDeletion deletion,
+            ExtensionServerInvoker caller,
+            Clock clock) {
+        var resources = registry.current();
+        this.apiServices = resources.require("apiregistration.k8s.io", "v1", "apiservices");
+        this.services = new ApiServiceEndpointResolver(resources);
+        this.writer = new ApiServiceWriter(apiServices, pipeline, deletion, clock);
+        this.caller = caller;
+        this.custom = new CrdRegistrationController(registry, apiServices, writer);
+        this.follower =
+                new CacheSyncLoop(
+                        "APIServices",
+                        () -> apiServices.cache().watch(ObjectSelection.all(apiServices.prefix("")), 0),
+                        () -> {
+                            reconcile();
+                            reportLocal();
+                            return IDLE;
+                        });
+    }
+
+    /** Knows all APIServices that are there, and follows their changes from then on. */
+    public void start() {
+        reconcile();
+        follower.start();
+        custom.start();
+    }
+
+    /** Where a request goes that another server answers; null for all others. */
+    public @Nullable ApiResponse answer(RequestInfo request) {
+        Map<String, ApiServiceMonitor> known = remote;
+        if (known.isEmpty() || request.apiVersion().isEmpty()) {
+            return null;
+        }
+        var follower = known.get("/apis/" + request.apiGroup() + "/" + request.apiVersion());
+        if (follower == null) {
+            return null;
+        }
+        var server = follower.server();
+        return server == null ? unavailable() : server;
+    }
+
+    private static Document unavailable() {
+        byte[] text = "service unavailable\n".getBytes(US_ASCII);
+        return new Document(
+                503, "text/plain; charset=utf-8", Content.of(text), List.of(), Map.of());
+    }
+
+    /** What is known of the versions that others answer; the same list until that changes. */
+    public List<AggregatedGroupVersion> versions() {
+        return versions;
+    }
+
+    /** Begins to look after new and changed APIServices, and ends with those that are gone. */
+    private void reconcile() {
+        Map<String, ApiServiceMonitor> before = remote;
+        Map<String, ApiServiceMonitor> now = new HashMap<>();
+        for (CachedObject object : apiServices.cache().any().all(apiServices.prefix(""))) {
+            RemoteApiServiceSpec api = RemoteApiServiceSpec.of(object.tree());
+            if (api != null) {
+                ApiServiceMonitor known = before.get(api.path());
+                now.put(
+                        api.path(),
+                        known != null && known.api().equals(api) ? known : follower(api));
+            }
+        }
+        remote = Map.copyOf(now);
+        before.values().stream()
+                .filter(each -> now.get(each.api().path()) != each)
+                .forEach(ApiServiceMonitor::close);
+        now.values().stream()
+                .filter(each -> before.get(each.api().path()) != each)
+                .forEach(ApiServiceMonitor::start);
+        describe();
+    }
+
+    /** An APIService whose Service was taken away is this server's own again. */
+    private void reportLocal() {
+        for (CachedObject object : apiServices.cache().any().all(apiServices.prefix(""))) {
+            ObjectNode apiService = object.tree();
+            if (RemoteApiServiceSpec.of(apiService) == null && !ApiServiceStrategy.LOCAL.isIn(apiService)) {
+                writer.report(MetadataFields.name(apiService), ApiServiceStrategy.LOCAL);
+            }
+        }
+    }
+
+    private ApiServiceMonitor follower(RemoteApiServiceSpec api) {
+        return new ApiServiceMonitor(
+                api,
+                services,
+                new ExtensionDiscoveryCheck(caller, api),
+                condition -> writer.report(api.name(), condition),
+                this::describe);
+    }
+
+    private synchronized void describe() {
+        List<AggregatedGroupVersion> now =
+                remote.values().stream()
+                        .map(ApiServiceMonitor::version)
+                        .sorted(MOST_IMPORTANT_FIRST)
+                        .toList();
+        if (!now.equals(versions)) {
+            versions = now;
+        }
+    }
+
+    @Override
+    public void close() {
+        follower.close();
+        custom.close();
+        remote.values().forEach(ApiServiceMonitor::close);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.kaptan.api.engine.extension.aggregation;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.write.DeletionOptions;
+import dev.kaptan.api.engine.registry.write.ObjectDeletion;
+import dev.kaptan.api.engine.registry.write.UpdateFunction;
+import dev.kaptan.api.engine.registry.write.WritePipeline;
+import dev.kaptan.api.engine.registry.write.WriteScope;
+import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+
+/** Writes APIServices as the API server itself; several servers may do so at the same time. */
+final class ApiServiceWriter {
+
+    private static final User SELF = User.of("system:apiserver", User.MASTERS_GROUP);
+    private static final String MANAGER = "kube-apiserver";
+
+    private final ServedResource apiServices;
+    private final WritePipeline pipeline;
+    private final ObjectDeletion deletion;
+    private final Clock clock;
+
+    ApiServiceWriter(
+            ServedResource apiServices, WritePipeline pipeline, ObjectDeletion deletion, Clock clock) {
+        this.apiServices = apiServices;
+        this.pipeline = pipeline;
+        this.deletion = deletion;
+        this.clock = clock;
+    }
+
+    /** Sets a condition; nothing happens where it is there, or the APIService is gone. */
+    void report(String name, CrdCondition condition) {
+        WriteTarget target = target("status", name);
+        tolerating(
+                "NotFound",
+                () ->
+                        pipeline.write(
+                                target,
+                                WriteScope.STATUS,
+                                UpdateFunction.ofExisting(target, old -> with(condition, old))));
+    }
+
+    private ObjectNode with(CrdCondition condition, ObjectNode old) {
+        ObjectNode apiService = old.deepCopy();
+        if (!condition.isIn(apiService)) {
+            condition.putInto(apiService, clock.instant());
+        }
+        return apiService;
+    }
+
+    void create(ObjectNode apiService) {
+        tolerating(
+                "AlreadyExists",
+                () ->
+                        pipeline.create(
+                                target("", Json.text(apiService, "metadata", "name")), apiService));
+    }
+
+    void delete(String name) {
+        tolerating("NotFound", () -> deletion.delete(target("", name), DeletionOptions.NONE));
+    }
+
+    private WriteTarget target(String subresource, String name) {
+        return new WriteTarget(apiServices, subresource, "", name, SELF, MANAGER, false);
+    }
+
+    private static void tolerating(String reason, Runnable write) {
+        try {
+            write.run();
+        } catch (ApiException e) {
+            if (!e.reason().equals(reason)) {
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.kaptan.api.engine.extension.aggregation;
+
+import dev.kaptan.api.model.json.Json;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.Base64;
+
+/**
+ * The spec of an APIService that a Service answers.
+ *
+ * @param name of the APIService
+ * @param authorities PEM certificates of those who may sign the server's; empty for this machine's
+ * @param anyCertificate {@code insecureSkipTLSVerify}
+ */
+record RemoteApiServiceSpec(
+        String name,
+        String group,
+        String version,
+        int groupPriority,
+        int versionPriority,
+        String namespace,
+        String service,
+        int port,
+        String authorities,
+        boolean anyCertificate) {
+
+    private static final int HTTPS = 443;
+
+    /** Null where this server answers itself, as it always does for the core group. */
+    static @Nullable RemoteApiServiceSpec of(JsonNode apiService) {
+        JsonNode spec = apiService.path("spec");
+        JsonNode service = spec.path("service");
+        if (!service.isObject() || Json.text(spec, "group").isEmpty()) {
+            return null;
+        }
+        return new RemoteApiServiceSpec(
+                Json.text(apiService, "metadata", "name"),
+                Json.text(spec, "group"),
+                Json.text(spec, "version"),
+                spec.path("groupPriorityMinimum").asInt(0),
+                spec.path("versionPriority").asInt(0),
+                Json.text(service, "namespace"),
+                Json.text(service, "name"),
+                service.path("port").asInt(HTTPS),
+                new String(Base64.getMimeDecoder().decode(Json.text(spec, "caBundle")), UTF_8),
+                spec.path("insecureSkipTLSVerify").asBoolean(false));
+    }
+
+    /** {@code /apis/metrics.k8s.io/v1beta1}. */
+    String path() {
+        return "/apis/" + group + "/" + version;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.kaptan.api.engine.extension.crd;
+
+import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.meta.ObjectMetaValidation;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.Map;
+
+/** What a conversion webhook made of an object, with the metadata that it may not change. */
+final class ConvertedObjectValidator {
+
+    private ConvertedObjectValidator() {}
+
+    /**
+     * @param original not to be changed
+     * @throws WebhookCallException where it is another object, or none of the wanted version
+     */
+    static ObjectNode checked(ObjectNode original, JsonNode answer, String apiVersion) {
+        if (!(answer instanceof ObjectNode converted)) {
+            throw new WebhookCallException("invalid type, expected an object");
+        }
+        String version = converted.path("apiVersion").asString("");
+        if (!version.equals(apiVersion)) {
+            throw new WebhookCallException(
+                    "invalid groupVersion (expected %s, received %s)"
+                            .formatted(apiVersion, version));
+        }
+        requireSame("kind", original.path("kind"), converted.path("kind"));
+        for (String field : List.of("name", "namespace", "uid")) {
+            requireSame(
+                    field.equals("uid") ? "UID" : field,
+                    Json.at(original, "metadata", field),
+                    Json.at(converted, "metadata", field));
+        }
+        if (!(converted.get("metadata") instanceof ObjectNode answered)) {
+            throw new WebhookCallException("missing metadata in converted object");
+        }
+        ObjectNode metadata = Json.ensureObject(original.deepCopy(), "metadata");
+        for (String field : List.of("labels", "annotations")) {
+            metadata.remove(field);
+            if (answered.get(field) instanceof ObjectNode texts) {
+                requireTexts(field, texts);
+                metadata.set(field, texts);
+            }
+        }
+        converted.set("metadata", metadata);
+        return converted;
+    }
+
+    private static void requireSame(String field, JsonNode expected, JsonNode found) {
+        if (!expected.asString("").equals(found.asString(""))) {
+            throw new WebhookCallException(
+                    "must have the same %s: %s != %s"
+                            .formatted(field, expected.asString(""), found.asString("")));
+        }
+    }
+
+    private static void requireTexts(String field, ObjectNode texts) {
+        for (Map.Entry<String, JsonNode> entry : texts.properties()) {
+            if (!entry.getValue().isString()) {
+                throw new WebhookCallException(
+                        "metadata.%s[%s] must be a string in converted object"
+                                .formatted(field, entry.getKey()));
+            }
+        }
+        var wrong =
+                field.equals("labels")
+                        ? ObjectMetaValidation.labels(texts, "metadata.labels")
+                        : List.<dev.kaptan.api.model.status.Status.Cause>of();
+        if (!wrong.isEmpty()) {
+            throw new WebhookCallException(wrong.getFirst().field() + ": " + wrong.getFirst().message());
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.kaptan.api.engine.extension.crd;
+
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.api.model.builtin.extension.CrdStrategy;
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * A CustomResourceDefinition.
+ *
+ * @param tree not to be changed
+ */
+record Crd(ObjectNode tree) {
+
+    /** The older one first: it keeps a name that both want. */
+    static final Comparator<Crd> BY_AGE =
+            Comparator.<Crd, String>comparing(
+                            each -> Json.text(each.tree, "metadata", "creationTimestamp"))
+                    .thenComparing(Crd::name);
+
+    String name() {
+        return MetadataFields.name(tree);
+    }
+
+    String uid() {
+        return MetadataFields.uid(tree);
+    }
+
+    String group() {
+        return Json.text(tree, "spec", "group");
+    }
+
+    JsonNode spec() {
+        return tree.path("spec");
+    }
+
+    /** The names that it is served under, which may lag behind those that it asks for. */
+    JsonNode acceptedNames() {
+        return Json.at(tree, "status", "acceptedNames");
+    }
+
+    String plural() {
+        return Json.text(tree, "status", "acceptedNames", "plural");
+    }
+
+    String kind() {
+        return Json.text(tree, "status", "acceptedNames", "kind");
+    }
+
+    /** Counts the changes of its spec. */
+    long generation() {
+        return Json.at(tree, "metadata", "generation").asLong(0);
+    }
+
+    /** The definition without its schemas and the owners of its fields. */
+    Crd withoutVersions() {
+        ObjectNode small = Json.object();
+        small.setAll(tree);
+        small.set("metadata", without(tree.path("metadata"), "managedFields"));
+        small.set("spec", without(spec(), "versions"));
+        return new Crd(small);
+    }
+
+    private static ObjectNode without(JsonNode object, String field) {
+        ObjectNode rest = Json.object();
+        object.properties().stream()
+                .filter(each -> !each.getKey().equals(field))
+                .forEach(each -> rest.set(each.getKey(), each.getValue()));
+        return rest;
+    }
+
+    List<ObjectNode> versions() {
+        return Json.objectsAt(tree, "spec", "versions");
+    }
+
+    boolean namespaced() {
+        return Json.text(tree, "spec", "scope").equals("Namespaced");
+    }
+
+    private boolean has(String condition) {
+        return CrdCondition.isTrue(tree, condition);
+    }
+
+    boolean established() {
+        return has(CrdCondition.ESTABLISHED);
+    }
+
+    /** Whether its objects are served. */
+    boolean served() {
+        return has(CrdCondition.NAMES_ACCEPTED) || established();
+    }
+
+    boolean terminating() {
+        return has(CrdCondition.TERMINATING);
+    }
+
+    /** Whether it waits for the deletion of its objects. */
+    boolean cleansUp() {
+        return MetadataFields.deleting(tree) && MetadataFields.finalizers(tree).contains(CrdStrategy.CLEANUP);
+    }
+}

@@ -1,0 +1,206 @@
+package dev.kaptan.api.engine.extension.crd;
+
+import dev.kaptan.api.model.builtin.OpenApiDefinitions;
+import dev.kaptan.api.model.custom.CustomResourceSchema;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.SelectableField;
+import dev.kaptan.api.model.kind.Subresource;
+import dev.kaptan.api.model.kind.Subresource.ScalePaths;
+import dev.kaptan.api.model.schema.SchemaReader;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Makes kinds of a definition, one for each version that is served. */
+final class CrdKindFactory {
+
+    private static final List<String> VERBS =
+            List.of(
+                    "delete",
+                    "deletecollection",
+                    "get",
+                    "list",
+                    "patch",
+                    "create",
+                    "update",
+                    "watch");
+    private static final KubeVersionComparator ORDER = new KubeVersionComparator();
+    private static final List<String> SUBRESOURCE_VERBS = List.of("get", "patch", "update");
+
+    private final Function<ObjectNode, CustomResourceSchema> schemas;
+    private final Function<Crd, CustomResourceConverter> conversions;
+
+    /**
+     * @param schemas the rules of an {@code openAPIV3Schema}
+     */
+    CrdKindFactory(
+            Function<ObjectNode, CustomResourceSchema> schemas,
+            Function<Crd, CustomResourceConverter> conversions) {
+        this.schemas = schemas;
+        this.conversions = conversions;
+    }
+
+    /**
+     * @throws IllegalArgumentException or another RuntimeException where the definition cannot be
+     *     served
+     */
+    List<Kind> of(Crd definition) {
+        return of(definition, version -> version.path("served").asBoolean(false));
+    }
+
+    /** The kind of the version that objects are stored in, whether or not it is served. */
+    Kind stored(Crd definition) {
+        return of(definition, version -> version.path("storage").asBoolean(false)).getFirst();
+    }
+
+    private List<Kind> of(Crd definition, Predicate<ObjectNode> wanted) {
+        Map<String, CustomResourceSchema> rules = new HashMap<>();
+        String storage = "";
+        for (ObjectNode version : definition.versions()) {
+            String apiVersion = definition.group() + "/" + name(version);
+            rules.put(apiVersion, schemas.apply(schema(version)));
+            storage = version.path("storage").asBoolean(false) ? apiVersion : storage;
+        }
+        if (storage.isEmpty() || definition.plural().isEmpty()) {
+            throw new IllegalArgumentException("it has no storage version or no name");
+        }
+        var versions =
+                new CrdVersions(
+                        definition.group(), storage, rules, conversions.apply(definition));
+        return definition.versions().stream()
+                .filter(wanted)
+                .map(version -> kind(definition, version, versions))
+                .toList();
+    }
+
+    private static String name(ObjectNode version) {
+        return version.path("name").asString("");
+    }
+
+    private static ObjectNode schema(ObjectNode version) {
+        return Json.at(version, "schema", "openAPIV3Schema") instanceof ObjectNode schema
+                ? schema
+                : Json.object()
+                        .put("type", "object")
+                        .put("x-kubernetes-preserve-unknown-fields", true);
+    }
+
+    private static Kind kind(Crd definition, ObjectNode version, CrdVersions versions) {
+        String group = definition.group();
+        String name = name(version);
+        String apiVersion = group + "/" + name;
+        ObjectNode names = (ObjectNode) definition.acceptedNames();
+        var definitions = new CrdOpenApiSchemas(group, name, names, schema(version));
+        var strategy =
+                new CustomResourceStrategy(
+                        new CustomResourceStoredForm(versions, apiVersion),
+                        versions.rulesOf(apiVersion),
+                        Json.at(version, "subresources").has("status"),
+                        deprecation(definition, version),
+                        definitions);
+        return new Kind(
+                group,
+                name,
+                definition.kind(),
+                definition.plural(),
+                names.path("singular").asString(""),
+                texts(names.path("shortNames")),
+                texts(names.path("categories")),
+                definition.namespaced(),
+                names.path("listKind").asString(definition.kind() + "List"),
+                VERBS,
+                group + "/" + definition.plural(),
+                false,
+                subresources(definition, version),
+                CrdPrinterColumns.of(version),
+                selectableFields(definition, version),
+                new SchemaReader(OpenApiDefinitions::schema).read(definitions.object()),
+                definitions.name(),
+                strategy);
+    }
+
+    /** The text of the definition, else one that names the best version instead. */
+    private static String deprecation(Crd definition, ObjectNode version) {
+        if (!version.path("deprecated").asBoolean(false)) {
+            return "";
+        }
+        String given = version.path("deprecationWarning").asString("");
+        if (!given.isEmpty()) {
+            return given;
+        }
+        String text =
+                "%s/%s %s is deprecated"
+                        .formatted(definition.group(), name(version), definition.kind());
+        return definition.versions().stream()
+                .filter(other -> other.path("served").asBoolean(false))
+                .filter(other -> !other.path("deprecated").asBoolean(false))
+                .map(CrdKindFactory::name)
+                .filter(other -> ORDER.compare(other, name(version)) < 0)
+                .min(ORDER)
+                .map(other ->
+                        text
+                                + "; use %s/%s %s"
+                                        .formatted(definition.group(), other, definition.kind()))
+                .orElse(text);
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(each -> each.asString("")).toList();
+    }
+
+    private static List<Subresource> subresources(Crd definition, ObjectNode version) {
+        var all = new ArrayList<Subresource>();
+        JsonNode declared = version.path("subresources");
+        if (declared.has("status")) {
+            all.add(
+                    new Subresource(
+                            "status",
+                            definition.group(),
+                            name(version),
+                            definition.kind(),
+                            SUBRESOURCE_VERBS,
+                            null));
+        }
+        if (declared.path("scale") instanceof ObjectNode scale) {
+            var paths =
+                    new ScalePaths(
+                            path(scale, "specReplicasPath"),
+                            path(scale, "statusReplicasPath"),
+                            path(scale, "labelSelectorPath"));
+            all.add(
+                    new Subresource(
+                            "scale", "autoscaling", "v1", "Scale", SUBRESOURCE_VERBS, paths));
+        }
+        return all;
+    }
+
+    /** A simple JSONPath such as {@code .spec.replicas} without its first dot. */
+    private static String path(ObjectNode json, String field) {
+        String path = json.path(field).asString("");
+        return path.startsWith(".") ? path.substring(1) : path;
+    }
+
+    private static List<SelectableField> selectableFields(
+            Crd definition, ObjectNode version) {
+        var fields = new ArrayList<SelectableField>();
+        fields.add(field("metadata.name"));
+        if (definition.namespaced()) {
+            fields.add(field("metadata.namespace"));
+        }
+        Json.objectsAt(version, "selectableFields")
+                .forEach(each -> fields.add(field(path(each, "jsonPath"))));
+        return fields;
+    }
+
+    private static SelectableField field(String path) {
+        return new SelectableField(path, List.of(path), "");
+    }
+}

@@ -1,0 +1,105 @@
+package dev.kaptan.api.engine.extension.crd;
+
+import dev.kaptan.api.model.builtin.OpenApiDefinitions;
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The OpenAPI definitions of one version of a custom kind: of its objects and of their lists. They
+ * are large and seldom read, so that only the JSON of the schema is kept.
+ */
+final class CrdOpenApiSchemas {
+
+    private static final String META = "#/definitions/io.k8s.apimachinery.pkg.apis.meta.v1.";
+
+    private final String group;
+    private final String version;
+    private final String kind;
+    private final String listKind;
+    private final String plural;
+    private final byte[] schema;
+
+    /**
+     * @param names accepted names of the definition
+     * @param schema {@code openAPIV3Schema}
+     */
+    CrdOpenApiSchemas(String group, String version, ObjectNode names, ObjectNode schema) {
+        this.group = group;
+        this.version = version;
+        this.kind = names.path("kind").asString("");
+        this.listKind = names.path("listKind").asString(kind + "List");
+        this.plural = names.path("plural").asString("");
+        this.schema = Json.bytes(schema);
+    }
+
+    /** {@code com.example.stable.v1.CronTab} for the group {@code stable.example.com}. */
+    String name() {
+        List<String> parts = Arrays.asList(group.split("\\."));
+        Collections.reverse(parts);
+        return String.join(".", parts) + "." + version + "." + kind;
+    }
+
+    /** Both definitions by name, made anew on each call. */
+    Map<String, ObjectNode> all() {
+        return Map.of(name(), object(), name() + "List", list());
+    }
+
+    /** The definition of the kind's objects. */
+    ObjectNode object() {
+        ObjectNode definition = Json.parseObject(schema);
+        JsonNode declared = definition.path("properties");
+        ObjectNode properties = definition.putObject("properties");
+        describeType(properties);
+        properties
+                .putObject("metadata")
+                .put("$ref", META + "ObjectMeta")
+                .put("description", "Standard object's metadata.");
+        declared.properties().stream()
+                .filter(each -> !properties.has(each.getKey()))
+                .forEach(each -> properties.set(each.getKey(), each.getValue()));
+        groupVersionKind(definition, kind);
+        return definition;
+    }
+
+    private ObjectNode list() {
+        ObjectNode definition = Json.object();
+        definition.put("description", listKind + " is a list of " + kind);
+        definition.put("type", "object");
+        definition.putArray("required").add("items");
+        ObjectNode properties = definition.putObject("properties");
+        describeType(properties);
+        ObjectNode items = properties.putObject("items");
+        items.put("description", "List of " + plural + ".");
+        items.put("type", "array");
+        items.putObject("items").put("$ref", "#/definitions/" + name());
+        properties
+                .putObject("metadata")
+                .put("$ref", META + "ListMeta")
+                .put("description", "Standard list metadata.");
+        groupVersionKind(definition, listKind);
+        return definition;
+    }
+
+    /** {@code apiVersion} and {@code kind} are described as everywhere. */
+    private static void describeType(ObjectNode properties) {
+        var known = OpenApiDefinitions.openApi("io.k8s.api.core.v1.ConfigMap").path("properties");
+        properties.set("apiVersion", known.path("apiVersion"));
+        properties.set("kind", known.path("kind"));
+    }
+
+    private void groupVersionKind(ObjectNode definition, String named) {
+        definition
+                .putArray("x-kubernetes-group-version-kind")
+                .addObject()
+                .put("group", group)
+                .put("kind", named)
+                .put("version", version);
+    }
+}

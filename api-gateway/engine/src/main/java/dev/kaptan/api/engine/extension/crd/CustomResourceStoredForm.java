@@ -1,0 +1,40 @@
+package dev.kaptan.api.engine.extension.crd;
+
+import dev.kaptan.api.model.kind.StorageConversion;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/**
+ * How a version of a custom kind reads what is stored, in whichever version that was.
+ *
+ * @param served {@code apiVersion} of the version
+ */
+record CustomResourceStoredForm(CrdVersions versions, String served) implements StorageConversion {
+
+    @Override
+    public String group() {
+        return versions.group();
+    }
+
+    @Override
+    public String version() {
+        return versions.storage().substring(versions.storage().indexOf('/') + 1);
+    }
+
+    @Override
+    public ObjectNode fromStored(ObjectNode stored) {
+        return versions.convert(stored, served);
+    }
+
+    @Override
+    public List<ObjectNode> fromStored(List<ObjectNode> stored) {
+        return versions.convert(stored, served);
+    }
+
+    @Override
+    public ObjectNode toStored(ObjectNode object) {
+        return versions.convert(object, versions.storage());
+    }
+}

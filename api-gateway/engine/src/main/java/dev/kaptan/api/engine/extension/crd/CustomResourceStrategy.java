@@ -1,0 +1,132 @@
+package dev.kaptan.api.engine.extension.crd;
+
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.custom.CustomResourceSchema;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.SemanticEquality;
+import dev.kaptan.api.model.kind.KindStrategy;
+import dev.kaptan.api.model.kind.StorageConversion;
+import dev.kaptan.api.model.kind.StrategySteps;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.Map;
+
+/** Custom objects of one version: their schema, and upstream's custom resource strategy. */
+final class CustomResourceStrategy implements KindStrategy {
+
+    private final CrdVersions versions;
+    private final CustomResourceStoredForm form;
+    private final CustomResourceSchema rules;
+    private final boolean hasStatus;
+    private final String deprecation;
+    private final CrdOpenApiSchemas definitions;
+
+    /**
+     * @param hasStatus whether the status has a path of its own
+     * @param deprecation empty for versions that may be used
+     * @param definitions for OpenAPI documents
+     */
+    CustomResourceStrategy(
+            CustomResourceStoredForm form,
+            CustomResourceSchema rules,
+            boolean hasStatus,
+            String deprecation,
+            CrdOpenApiSchemas definitions) {
+        this.versions = form.versions();
+        this.form = form;
+        this.rules = rules;
+        this.hasStatus = hasStatus;
+        this.deprecation = deprecation;
+        this.definitions = definitions;
+    }
+
+    @Override
+    public CustomResourceSchema customSchema() {
+        return rules;
+    }
+
+    @Override
+    public String deprecation() {
+        return deprecation;
+    }
+
+    @Override
+    public boolean revise(ObjectNode stored) {
+        return versions.revise(stored);
+    }
+
+    @Override
+    public StorageConversion storedForm() {
+        return form;
+    }
+
+    @Override
+    public Map<String, ObjectNode> definitions() {
+        return definitions.all();
+    }
+
+    @Override
+    public void prepareForCreate(ObjectNode object) {
+        if (hasStatus) {
+            object.remove("status");
+        }
+        StrategySteps.firstGeneration(object);
+    }
+
+    /** Every change but one of the metadata counts. */
+    @Override
+    public void prepareForUpdate(ObjectNode object, ObjectNode old) {
+        if (hasStatus) {
+            StrategySteps.keep(object, old, "status");
+        }
+        boolean same = SemanticEquality.of(withoutMetadata(object), withoutMetadata(old));
+        long generation = Json.at(old, "metadata", "generation").asLong(0);
+        MetadataFields.of(object).set("generation", Json.number(same ? generation : generation + 1));
+    }
+
+    private static ObjectNode withoutMetadata(ObjectNode object) {
+        ObjectNode rest = Json.object();
+        rest.setAll(object);
+        rest.remove("metadata");
+        return rest;
+    }
+
+    /** Nothing but the status changes, and who owns its fields. */
+    @Override
+    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
+        JsonNode status = object.get("status");
+        JsonNode owners = MetadataFields.of(object).get("managedFields");
+        object.removeAll();
+        object.setAll(old.deepCopy());
+        put(object, "status", status);
+        put(MetadataFields.of(object), "managedFields", owners);
+    }
+
+    private static void put(ObjectNode object, String field, @Nullable JsonNode value) {
+        if (value == null) {
+            object.remove(field);
+        } else {
+            object.set(field, value);
+        }
+    }
+
+    @Override
+    public boolean qualifiesFinalizers() {
+        return false;
+    }
+
+    @Override
+    public boolean updatesUnconditionally() {
+        return false;
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
+        return FinalizerWarnings.of(object, old);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.kaptan.api.engine.extension.crd;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** The revision of the store up to which this server serves CustomResourceDefinitions. */
+final class ServedRevision {
+
+    private long revision;
+
+    synchronized void advance(long served) {
+        revision = Math.max(revision, served);
+        notifyAll();
+    }
+
+    /** Returns false if the revision is not served within the timeout. */
+    synchronized boolean await(long wanted, Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
+        for (long left = timeout.toNanos(); revision < wanted; left = end - System.nanoTime()) {
+            if (left <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        return true;
+    }
+}

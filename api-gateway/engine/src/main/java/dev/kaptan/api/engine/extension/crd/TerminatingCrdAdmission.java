@@ -1,0 +1,41 @@
+package dev.kaptan.api.engine.extension.crd;
+
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status;
+import dev.kaptan.api.model.status.Status.Details;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Refuses new objects of a definition that is being deleted. */
+public final class TerminatingCrdAdmission implements AdmissionPlugin {
+
+    private final Predicate<String> terminating;
+
+    /**
+     * @param terminating whether the definition of a name such as {@code widgets.example.com} is
+     *     being deleted
+     */
+    public TerminatingCrdAdmission(Predicate<String> terminating) {
+        this.terminating = terminating;
+    }
+
+    @Override
+    public void mutate(AdmissionRequest request) {
+        var kind = request.resource().kind();
+        if (request.operation() == Operation.CREATE
+                && kind.strategy() instanceof CustomResourceStrategy
+                && terminating.test(kind.qualifiedResource())) {
+            throw ApiException.of(
+                    new Status(
+                            Status.FAILURE,
+                            "create not allowed while custom resource definition is terminating",
+                            "MethodNotAllowed",
+                            new Details("", kind.group(), kind.plural(), "", List.of(), 0),
+                            405));
+        }
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Reads FlowSchemas and PriorityLevelConfigurations and tells which of them a request belongs to;
- * it never delays or refuses one.
- */
-@NullMarked
-package dev.kaptan.api.engine.flow;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What LimitRanges make of Pods and claims; never looks at what a namespace uses as a whole. */
-@NullMarked
-package dev.kaptan.api.engine.limits;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Limits each node's agent to what the Pods on its node need. Ignores roles. */
-@NullMarked
-package dev.kaptan.api.engine.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,15 @@
+package dev.kaptan.api.engine.registry;
+
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.engine.storage.cache.EventMemoryBudget;
+import dev.kaptan.api.engine.storage.cache.RevisionBarrier;
+
+/** What all stored resources share. */
+record StorageContext(
+        KeyValueStore store, ValueTransformer values, RevisionBarrier barrier, EventMemoryBudget events) {
+
+    StorageContext(KeyValueStore store, ValueTransformer values) {
+        this(store, values, new RevisionBarrier(store), EventMemoryBudget.ofHeap());
+    }
+}

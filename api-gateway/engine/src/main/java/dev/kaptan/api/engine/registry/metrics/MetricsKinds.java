@@ -1,0 +1,69 @@
+package dev.kaptan.api.engine.registry.metrics;
+
+import dev.kaptan.api.engine.extension.crd.ComputedKinds;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.rule.ValidationRuleCompiler;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/** NodeMetrics and PodMetrics, which upstream's published model lacks. */
+public final class MetricsKinds {
+    static final String GROUP = "metrics.k8s.io";
+    static final String VERSION = "v1beta1";
+
+    private static final String USAGE =
+            """
+            {"type": "object", "description": "The memory usage is the memory working set.",
+             "additionalProperties": {"x-kubernetes-int-or-string": true,
+                                      "anyOf": [{"type": "integer"}, {"type": "string"}]}}
+            """;
+
+    private static final String TIMES =
+            """
+            "timestamp": {"type": "string", "format": "date-time",
+                          "description": "The end of the interval that was measured."},
+            "window": {"type": "string", "description": "The length of the interval."}
+            """;
+
+    private MetricsKinds() {}
+
+    public static List<Kind> all(ValidationRuleCompiler rules) {
+        return List.of(
+                ComputedKinds.of(
+                        GROUP,
+                        VERSION,
+                        names("NodeMetrics", "nodes"),
+                        false,
+                        schema("\"usage\": " + USAGE),
+                        rules),
+                ComputedKinds.of(
+                        GROUP,
+                        VERSION,
+                        names("PodMetrics", "pods"),
+                        true,
+                        schema(
+                                """
+                                "containers": {"type": "array", "items": {"type": "object",
+                                  "properties": {"name": {"type": "string"}, "usage": %s}}}
+                                """
+                                        .formatted(USAGE)),
+                        rules));
+    }
+
+    private static ObjectNode names(String kind, String plural) {
+        return Json.object()
+                .put("kind", kind)
+                .put("listKind", kind + "List")
+                .put("plural", plural)
+                .put("singular", "");
+    }
+
+    private static ObjectNode schema(String usage) {
+        return Json.parseObject(
+                ("{\"type\": \"object\", \"properties\": {" + TIMES + "," + usage + "}}")
+                        .getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.kaptan.api.engine.registry.metrics;
+
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.subresource.NodeAddress;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.UncheckedIOException;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Measures several nodes at the same time; one that does not answer is left out. */
+final class NodeMetricsCollector {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeMetricsCollector.class);
+
+    /** Nobody waits longer for nodes that do not answer. */
+    private static final long LONGEST_SECONDS = 5;
+
+    private final ServedResources resources;
+    private final KubeletStatsReader reader;
+    private final Clock clock;
+    private final Map<String, NodeUsageScraper> nodes = new ConcurrentHashMap<>();
+
+    NodeMetricsCollector(ServedResources resources, KubeletStatsReader reader, Clock clock) {
+        this.resources = resources;
+        this.reader = reader;
+        this.clock = clock;
+    }
+
+    Map<String, NodeMeasurement> of(Collection<String> names) {
+        var measured = new ConcurrentHashMap<String, NodeMeasurement>();
+        var calls = names.stream().map(name -> measuring(name, measured)).toList();
+        try (var threads = BlockingIoThreads.perTask("measurement")) {
+            threads.invokeAll(calls, LONGEST_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+        return Map.copyOf(measured);
+    }
+
+    private Callable<Void> measuring(String name, Map<String, NodeMeasurement> into) {
+        return () -> {
+            try {
+                into.put(name, node(name).get());
+            } catch (UncheckedIOException | ApiException | IllegalArgumentException e) {
+                LOG.debug("usage of node {} is unknown: {}", name, e.getMessage());
+            }
+            return null;
+        };
+    }
+
+    private NodeUsageScraper node(String name) {
+        return nodes.computeIfAbsent(
+                name,
+                absent ->
+                        new NodeUsageScraper(
+                                () -> {
+                                    var address = NodeAddress.of(resources, name);
+                                    return reader.summary(name, address.host(), address.port());
+                                },
+                                clock));
+    }
+
+    /** Forgets nodes that are gone. */
+    void keep(Collection<String> present) {
+        nodes.keySet().retainAll(present);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.kaptan.api.engine.registry.metrics;
+
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * What an agent said at one moment.
+ *
+ * @param pods counters by uid of the Pod and name of the container
+ */
+record NodeSample(Instant at, UsageCounters node, Map<String, Map<String, UsageCounters>> pods) {
+
+    NodeSample {
+        pods = Map.copyOf(pods);
+    }
+
+    /**
+     * @param summary the kubelet's {@code /stats/summary}
+     * @param now when it was read
+     */
+    static NodeSample of(byte[] summary, Instant now) {
+        ObjectNode root = Json.parseObject(summary);
+        Map<String, Map<String, UsageCounters>> pods = new HashMap<>();
+        for (ObjectNode pod : Json.objectsAt(root, "pods")) {
+            var containers = new HashMap<String, UsageCounters>();
+            for (ObjectNode container : Json.objectsAt(pod, "containers")) {
+                containers.put(Json.text(container, "name"), UsageCounters.of(container, now));
+            }
+            pods.put(Json.text(pod, "podRef", "uid"), containers);
+        }
+        return new NodeSample(now, UsageCounters.of(Json.ensureObject(root, "node"), now), pods);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.kaptan.api.engine.registry.service;
+
+import dev.kaptan.api.engine.registry.ConditionalWriteResult;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.engine.storage.object.Uids;
+import dev.kaptan.api.model.json.Json;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Addresses of Services. The claim is the IPAddress object that users see (KEP-1880), so that it
+ * costs no write of its own.
+ */
+final class IpAddressAllocations implements AllocationStore {
+
+    private static final String MANAGED_BY = "ipaddress.kubernetes.io/managed-by";
+    private static final String ALLOCATOR = "ipallocator";
+    private static final String SERVICES = "services";
+
+    private final ServedResource addresses;
+    private final LegacyIpAllocations earlier;
+    private final Clock clock;
+    private final RandomGenerator random;
+
+    IpAddressAllocations(ServedResource addresses, LegacyIpAllocations earlier, Clock clock, RandomGenerator random) {
+        this.addresses = addresses;
+        this.earlier = earlier;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    @Override
+    public AllocationOutcome take(String ip, String owner) {
+        return switch (addresses.write(key(ip), object(ip, owner), 0)) {
+            case ConditionalWriteResult.Done(StoredObject done) -> {
+                if (earlier.take(ip, owner)) {
+                    yield AllocationOutcome.TAKEN;
+                }
+                release(claim(done.object(), done.revision()));
+                yield AllocationOutcome.REFUSED;
+            }
+            case ConditionalWriteResult.Conflict(@Nullable StoredObject current) ->
+                    current != null && owner(current.object()).equals(owner)
+                            ? AllocationOutcome.HELD
+                            : AllocationOutcome.REFUSED;
+        };
+    }
+
+    /** Whether somebody had the address a moment ago, without a question to the store. */
+    boolean seemsTaken(String ip) {
+        return addresses.cache().any().get(key(ip)) != null;
+    }
+
+    /** Lets {@link #seemsTaken} know of every address that is free by now. */
+    void catchUp() {
+        addresses.cache().consistent();
+    }
+
+    @Override
+    public @Nullable Allocation find(String ip) {
+        StoredObject stored = addresses.read(key(ip));
+        return stored == null ? null : claim(stored.object(), stored.revision());
+    }
+
+    @Override
+    public void release(Allocation claim) {
+        addresses.delete(key(claim.thing()), Json.object(), claim.revision());
+        earlier.release(claim.thing(), claim.owner());
+    }
+
+    @Override
+    public List<Allocation> all() {
+        return addresses.cache().consistent().all(addresses.prefix("")).stream()
+                .map(cached -> claim(cached.tree(), cached.revision()))
+                .filter(claim -> !claim.owner().isEmpty())
+                .toList();
+    }
+
+    private String key(String ip) {
+        return addresses.key("", ip);
+    }
+
+    private static Allocation claim(ObjectNode address, long revision) {
+        return new Allocation(
+                MetadataFields.name(address),
+                owner(address),
+                Json.text(address, "metadata", "creationTimestamp"),
+                revision);
+    }
+
+    /** The Service that has an address; empty where users gave the address to something else. */
+    static String owner(ObjectNode address) {
+        var parent = Json.at(address, "spec", "parentRef");
+        return Json.at(address, "metadata", "labels")
+                                .path(MANAGED_BY)
+                                .asString("")
+                                .equals(ALLOCATOR)
+                        && Json.text(parent, "resource").equals(SERVICES)
+                        && Json.text(parent, "group").isEmpty()
+                ? Json.text(parent, "namespace") + "/" + Json.text(parent, "name")
+                : "";
+    }
+
+    private ObjectNode object(String ip, String owner) {
+        ObjectNode address = Json.object();
+        address.put("apiVersion", addresses.kind().apiVersion()).put("kind", "IPAddress");
+        address.putObject("metadata")
+                .put("name", ip)
+                .put("uid", Uids.next(random))
+                .put("creationTimestamp", MetadataFields.format(clock.instant()))
+                .putObject("labels")
+                .put("ipaddress.kubernetes.io/ip-family", ip.contains(":") ? "IPv6" : "IPv4")
+                .put(MANAGED_BY, ALLOCATOR);
+        int slash = owner.indexOf('/');
+        address.putObject("spec")
+                .putObject("parentRef")
+                .put("resource", SERVICES)
+                .put("namespace", owner.substring(0, slash))
+                .put("name", owner.substring(slash + 1));
+        return address;
+    }
+}

@@ -1,0 +1,52 @@
+package dev.kaptan.api.engine.registry.service;
+
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.FieldErrors;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Refuses Services that insist on IPv6, as upstream does in a cluster with IPv4 alone. */
+final class IpFamilyValidator {
+
+    private IpFamilyValidator() {}
+
+    /**
+     * Checks the fields that a write changes, so that a stored Service can always be updated.
+     *
+     * @throws ApiException Invalid
+     */
+    static void require(ObjectNode spec, AdmissionRequest request) {
+        if (needsNoAddress(spec)) {
+            return;
+        }
+        JsonNode old = request.old() == null ? Json.object() : request.old().path("spec");
+        var errors = new FieldErrors();
+        String policy = Json.text(spec, "ipFamilyPolicy");
+        if (policy.equals("RequireDualStack") && !policy.equals(Json.text(old, "ipFamilyPolicy"))) {
+            errors.invalid(
+                    "spec.ipFamilyPolicy",
+                    policy,
+                    "this cluster is not configured for dual-stack services");
+        }
+        JsonNode families = spec.path("ipFamilies");
+        for (int i = 0; i < families.size(); i++) {
+            if (families.get(i).asString("").equals("IPv6")
+                    && !families.equals(old.path("ipFamilies"))) {
+                errors.invalid(
+                        "spec.ipFamilies[" + i + "]", "IPv6", "not configured on this cluster");
+            }
+        }
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid("", "Service", request.name(), errors.causes());
+        }
+    }
+
+    /** The endpoints of a headless Service without a selector may have any address. */
+    private static boolean needsNoAddress(ObjectNode spec) {
+        return Json.text(spec, "type").equals("ExternalName")
+                || Json.text(spec, "clusterIP").equals("None") && spec.path("selector").isEmpty();
+    }
+}

@@ -1,0 +1,111 @@
+package dev.kaptan.api.engine.registry.subresource;
+
+import dev.kaptan.api.engine.admission.AdmissionChain;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.WriteSideEffects;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Subresource;
+import dev.kaptan.api.model.status.ApiException;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.HashMap;
+import java.util.List;
+
+/**
+ * Asks admission before a client is connected with a Pod, a Service or a Node, as upstream's {@code
+ * ConnectResource} does. The object of the question is what the client's query says: {@code
+ * PodExecOptions} and others.
+ */
+public final class ConnectAdmission {
+
+    private static final List<String> FLAGS = List.of("stdin", "stdout", "stderr", "tty");
+
+    private final AdmissionChain admission;
+
+    public ConnectAdmission(AdmissionChain admission) {
+        this.admission = admission;
+    }
+
+    /**
+     * @return the request with what webhooks have changed of its options
+     * @throws ApiException where a webhook or a policy refuses
+     */
+    ApiRequest admit(ServedResource resource, Subresource subresource, ApiRequest request) {
+        ObjectNode options = Json.object().put("kind", subresource.kind()).put("apiVersion", "v1");
+        QueryParameters query = request.query();
+        switch (subresource.name()) {
+            case "proxy" -> options.put("path", ProxySubresource.pathBehind(request.info()));
+            case "portforward" -> copyPorts(query, options);
+            default -> copyStreams(query, options);
+        }
+        ObjectNode asked = options.deepCopy();
+        var info = request.info();
+        // The query is for the other side: no dryRun in it makes a connection a rehearsal.
+        var target =
+                new WriteTarget(
+                        resource,
+                        info.subresource(),
+                        info.namespace(),
+                        info.name(),
+                        request.user(),
+                        "",
+                        false);
+        try (var effects = new WriteSideEffects()) {
+            var connection = target.admission(Operation.CONNECT, options, null, effects);
+            admission.mutate(connection);
+            admission.validate(connection);
+        }
+        return options.equals(asked) ? request : changed(request, subresource, options);
+    }
+
+    private static ApiRequest changed(
+            ApiRequest request, Subresource subresource, ObjectNode options) {
+        if (subresource.name().equals("proxy")) {
+            String path = request.info().path();
+            int end = path.length() - ProxySubresource.pathBehind(request.info()).length();
+            return request.with(
+                    request.info().withPath(path.substring(0, end) + Json.text(options, "path")),
+                    request.query());
+        }
+        var query = new HashMap<>(request.query().values());
+        FLAGS.forEach(flag ->
+                query.put(flag, List.of(options.path(flag).asBoolean(false) ? "true" : "false")));
+        query.put("container", List.of(Json.text(options, "container")));
+        for (String list : List.of("command", "ports")) {
+            query.put(
+                    list, options.path(list).valueStream().map(each -> each.asString("")).toList());
+        }
+        return request.with(request.info(), new QueryParameters(query));
+    }
+
+    private static void copyPorts(QueryParameters query, ObjectNode options) {
+        for (String ports : query.all("ports")) {
+            for (String port : ports.split(",")) {
+                if (port.matches("\\d{1,5}")) {
+                    options.withArray("ports").add(Integer.parseInt(port));
+                }
+            }
+        }
+    }
+
+    private static void copyStreams(QueryParameters query, ObjectNode options) {
+        for (String flag : FLAGS) {
+            if (query.flag(flag)) {
+                options.put(flag, true);
+            }
+        }
+        String container = query.first("container");
+        if (!container.isEmpty()) {
+            options.put("container", container);
+        }
+        query.all("command").forEach(options.withArray("command")::add);
+        if (options.path("command").isEmpty()) {
+            options.remove("command");
+        }
+    }
+}

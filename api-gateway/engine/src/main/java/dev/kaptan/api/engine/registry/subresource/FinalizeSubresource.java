@@ -1,0 +1,58 @@
+package dev.kaptan.api.engine.registry.subresource;
+
+import dev.kaptan.api.engine.endpoints.output.OutputFormat;
+import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.UpdateFunction;
+import dev.kaptan.api.engine.registry.write.WritePipeline;
+import dev.kaptan.api.engine.registry.write.WriteResult;
+import dev.kaptan.api.engine.registry.write.WriteScope;
+import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/** Takes {@code spec.finalizers} off a Namespace; without any, a deleted one goes. */
+public final class FinalizeSubresource {
+
+    private final WritePipeline pipeline;
+    private final ResponseEncoder encoder;
+
+    public FinalizeSubresource(WritePipeline pipeline, ResponseEncoder encoder) {
+        this.pipeline = pipeline;
+        this.encoder = encoder;
+    }
+
+    public ApiResponse serve(ServedResource namespaces, ApiRequest request) {
+        OutputFormat format = OutputFormat.negotiate(namespaces.kind(), request);
+        ObjectNode body = RequestBodies.object(namespaces.kind(), request).object();
+        WriteTarget target = WriteTarget.of(namespaces, request);
+        RequestBodies.alignName(body, target);
+        WriteResult updated =
+                pipeline.write(
+                        target,
+                        WriteScope.AS_COMPUTED,
+                        UpdateFunction.ofExisting(target, old -> finalized(old, body)));
+        return encoder.object(200, namespaces.kind(), updated.object(), format, List.of());
+    }
+
+    private static ObjectNode finalized(ObjectNode old, ObjectNode body) {
+        ObjectNode namespace = old.deepCopy();
+        JsonNode finalizers = Json.at(body, "spec", "finalizers");
+        ObjectNode spec = Json.ensureObject(namespace, "spec");
+        if (finalizers.isEmpty()) {
+            spec.remove("finalizers");
+        } else {
+            spec.set("finalizers", finalizers.deepCopy());
+        }
+        MetadataFields.of(namespace).put("resourceVersion", Json.text(body, "metadata", "resourceVersion"));
+        return namespace;
+    }
+}

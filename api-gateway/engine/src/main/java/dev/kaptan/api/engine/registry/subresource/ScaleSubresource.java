@@ -1,0 +1,148 @@
+package dev.kaptan.api.engine.registry.subresource;
+
+import dev.kaptan.api.engine.endpoints.output.OutputFormat;
+import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.registry.write.Patch;
+import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.ServerSideApplyHandler;
+import dev.kaptan.api.engine.registry.write.UpdateFunction;
+import dev.kaptan.api.engine.registry.write.WritePipeline;
+import dev.kaptan.api.engine.registry.write.WriteResult;
+import dev.kaptan.api.engine.registry.write.WriteScope;
+import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.decode.FieldValidation;
+import dev.kaptan.api.model.decode.ObjectDecoder;
+import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.Subresource.ScalePaths;
+import dev.kaptan.api.model.status.ApiException;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** {@code autoscaling/v1} Scale: the replicas of whatever has some. */
+public final class ScaleSubresource {
+
+    private final Kind scaleKind;
+    private final WritePipeline pipeline;
+    private final ServerSideApplyHandler applying;
+    private final ResponseEncoder encoder;
+
+    public ScaleSubresource(
+            ServedResources resources, WritePipeline pipeline, ResponseEncoder encoder, Clock clock) {
+        this.scaleKind =
+                Objects.requireNonNull(resources.kinds().byKind("autoscaling", "v1", "Scale"));
+        this.pipeline = pipeline;
+        this.applying = new ServerSideApplyHandler(pipeline, encoder, clock);
+        this.encoder = encoder;
+    }
+
+    public ApiResponse serve(ServedResource resource, ScalePaths paths, ApiRequest request) {
+        OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
+        WriteTarget target = WriteTarget.of(resource, request);
+        var view = new ScaleView(paths);
+        WriteResult result =
+                switch (request.info().verb()) {
+                    case "get" -> read(target);
+                    case "update" -> replace(target, view, request);
+                    case "patch" ->
+                            ServerSideApplyHandler.asked(request)
+                                    ? apply(resource, view, request)
+                                    : patch(target, view, request);
+                    default -> throw ApiException.methodNotAllowed();
+                };
+        return encoder.object(200, scaleKind, view.of(result.object()), format, result.warnings());
+    }
+
+    private static WriteResult read(WriteTarget target) {
+        StoredObject stored = target.resource().read(target.key());
+        if (stored == null) {
+            throw target.notFound();
+        }
+        return new WriteResult(stored, false, List.of());
+    }
+
+    private WriteResult replace(WriteTarget target, ScaleView view, ApiRequest request) {
+        DecodedObject wanted = RequestBodies.object(scaleKind, request);
+        return change(target, view, old -> wanted);
+    }
+
+    private WriteResult patch(WriteTarget target, ScaleView view, ApiRequest request) {
+        Patch patch = Patch.of(target.resource().kind(), request);
+        var validation = RequestBodies.validation(request);
+        return change(
+                target,
+                view,
+                old ->
+                        ObjectDecoder.check(
+                                scaleKind,
+                                patch.apply(view.of(old), scaleKind.schema()),
+                                validation));
+    }
+
+    /** The client owns the replicas of the object, so conflicts are found among its managers. */
+    private WriteResult apply(ServedResource resource, ScaleView view, ApiRequest request) {
+        var form =
+                new ServerSideApplyHandler.ApplyConversion(
+                        scaleKind, scale -> configuration(resource.kind(), view, scale), view);
+        return applying.apply(resource, request, WriteScope.MAIN, form);
+    }
+
+    private ObjectNode configuration(Kind kind, ScaleView view, ObjectNode scale) {
+        // Decoding drops zero replicas, which a configuration may well own.
+        boolean counts = Json.at(scale, "spec", "replicas").isNumber();
+        ObjectNode checked = ObjectDecoder.check(scaleKind, scale, FieldValidation.IGNORE).object();
+        ObjectNode config =
+                Json.object().put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
+        for (String field : List.of("name", "namespace", "uid", "resourceVersion")) {
+            if (MetadataFields.of(checked).has(field)) {
+                MetadataFields.of(config).set(field, MetadataFields.of(checked).get(field));
+            }
+        }
+        if (counts) {
+            view.copyReplicas(checked, config);
+        }
+        return config;
+    }
+
+    /**
+     * @param wanted the Scale that the client wants of an object
+     */
+    private WriteResult change(
+            WriteTarget target, ScaleView view, Function<ObjectNode, DecodedObject> wanted) {
+        var warnings = new LinkedHashSet<String>();
+        UnaryOperator<ObjectNode> change =
+                old -> {
+                    DecodedObject scale = wanted.apply(old);
+                    warnings.addAll(scale.warnings());
+                    return scaled(target, view, old, scale.object());
+                };
+        WriteResult result =
+                pipeline.write(target, WriteScope.MAIN, view, UpdateFunction.ofExisting(target, change));
+        warnings.addAll(result.warnings());
+        return new WriteResult(result.stored(), false, List.copyOf(warnings));
+    }
+
+    private static ObjectNode scaled(
+            WriteTarget target, ScaleView view, ObjectNode old, ObjectNode scale) {
+        RequestBodies.alignNamespace(scale, target);
+        RequestBodies.alignName(scale, target);
+        ObjectNode scaled = old.deepCopy();
+        ScaleView.copyPreconditions(scale, scaled);
+        view.copyReplicas(scale, scaled);
+        return scaled;
+    }
+}

@@ -1,0 +1,106 @@
+package dev.kaptan.api.engine.registry.subresource;
+
+import dev.kaptan.api.engine.admission.AdmissionChain;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.registry.write.AdmissionView;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Subresource.ScalePaths;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status.Cause;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.Objects;
+
+/** Converts between an object and its {@code autoscaling/v1} Scale, for clients and admission. */
+record ScaleView(ScalePaths paths) implements AdmissionView {
+
+    private static final List<String> COPIED =
+            List.of("name", "namespace", "uid", "resourceVersion", "creationTimestamp");
+
+    /** The Scale of an object. */
+    ObjectNode of(ObjectNode object) {
+        ObjectNode scale = Json.object();
+        scale.put("kind", "Scale").put("apiVersion", "autoscaling/v1");
+        ObjectNode metadata = scale.putObject("metadata");
+        for (String field : COPIED) {
+            JsonNode value = Json.at(object, "metadata", field);
+            if (!value.isMissingNode()) {
+                metadata.set(field, value);
+            }
+        }
+        scale.putObject("spec").set("replicas", count(object, paths.specReplicas()));
+        ObjectNode status = scale.putObject("status");
+        status.set("replicas", count(object, paths.statusReplicas()));
+        String selector = LabelSelectorFormatter.of(FieldPaths.at(object, paths.selector()));
+        if (!selector.isEmpty()) {
+            status.put("selector", selector);
+        }
+        return scale;
+    }
+
+    private static JsonNode count(ObjectNode object, String path) {
+        return Json.number(FieldPaths.at(object, path).asLong(0));
+    }
+
+    /** Gives an object the replicas of a Scale. */
+    void copyReplicas(ObjectNode scale, ObjectNode object) {
+        FieldPaths.put(object, paths.specReplicas(), replicas(scale));
+    }
+
+    /** Gives an object the uid and resourceVersion that a client's Scale relies on, if any. */
+    static void copyPreconditions(ObjectNode scale, ObjectNode object) {
+        for (String field : List.of("uid", "resourceVersion")) {
+            String value = Json.text(scale, "metadata", field);
+            if (!value.isEmpty()) {
+                MetadataFields.of(object).put(field, value);
+            }
+        }
+    }
+
+    private static long replicas(ObjectNode scale) {
+        return Json.at(scale, "spec", "replicas").asLong(0);
+    }
+
+    @Override
+    public void mutate(AdmissionChain admission, AdmissionRequest write) {
+        AdmissionRequest scaling = shown(write);
+        admission.mutate(scaling);
+        requireValid(scaling.requireObject());
+        copyReplicas(scaling.requireObject(), write.requireObject());
+    }
+
+    @Override
+    public void validate(AdmissionChain admission, AdmissionRequest write) {
+        admission.validate(shown(write));
+    }
+
+    private AdmissionRequest shown(AdmissionRequest write) {
+        return write.showing(
+                shown(write.requireObject()), shown(Objects.requireNonNull(write.old())));
+    }
+
+    /** Upstream leaves out zero replicas, and policies test for that with {@code has()}. */
+    private ObjectNode shown(ObjectNode object) {
+        ObjectNode scale = of(object);
+        if (replicas(scale) == 0) {
+            scale.putObject("spec");
+        }
+        return scale;
+    }
+
+    private static void requireValid(ObjectNode scale) {
+        if (replicas(scale) < 0) {
+            var cause =
+                    new Cause(
+                            "FieldValueInvalid",
+                            "Invalid value: %d: must be greater than or equal to 0"
+                                    .formatted(replicas(scale)),
+                            "spec.replicas");
+            throw ApiException.invalid("autoscaling", "Scale", MetadataFields.name(scale), List.of(cause));
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.kaptan.api.engine.registry.subresource;
+
+import dev.kaptan.api.engine.admission.AdmissionChain;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.WriteSideEffects;
+import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
+import dev.kaptan.api.model.status.ApiException;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Shows admission a Binding, an Eviction or a TokenRequest as a {@code CREATE}, as upstream's
+ * create handler does. The request has no effect before admission accepts it.
+ */
+record SubresourceCreateAdmission(AdmissionChain admission) {
+
+    /**
+     * @param body mutating admission changes its object
+     * @param preparation checks and completes the object between mutation and validation
+     * @return the warnings of decoding and admission
+     * @throws ApiException where the preparation or admission refuses
+     */
+    List<String> admit(WriteTarget target, DecodedObject body, Consumer<ObjectNode> preparation) {
+        ObjectNode object = body.object();
+        RequestBodies.alignNamespace(object, target);
+        try (var effects = new WriteSideEffects()) {
+            effects.warn(body.warnings());
+            var creation = target.admission(Operation.CREATE, object, null, effects);
+            admission.mutate(creation);
+            preparation.accept(object);
+            admission.validate(creation);
+            return effects.warnings();
+        }
+    }
+}

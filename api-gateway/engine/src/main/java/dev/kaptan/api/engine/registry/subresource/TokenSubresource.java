@@ -1,0 +1,201 @@
+package dev.kaptan.api.engine.registry.subresource;
+
+import dev.kaptan.api.engine.admission.AdmissionChain;
+import dev.kaptan.api.engine.authentication.token.ServiceAccountTokens;
+import dev.kaptan.api.engine.authentication.token.TokenClaims;
+import dev.kaptan.api.engine.authentication.token.TokenClaims.BoundObjectRef;
+import dev.kaptan.api.engine.endpoints.output.OutputFormat;
+import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.engine.storage.object.Uids;
+import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status.Cause;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+
+/** {@code serviceaccounts/token}: issues tokens (TokenRequest). */
+public final class TokenSubresource {
+
+    private static final long USUAL_SECONDS = 3600;
+    private static final long SHORTEST_SECONDS = 600;
+    private static final long LONGEST_SECONDS = 1L << 32;
+
+    private final ServedResources resources;
+    private final Kind requestKind;
+    private final ServiceAccountTokens tokens;
+    private final SubresourceCreateAdmission admission;
+    private final Clock clock;
+    private final RandomGenerator random;
+
+    public TokenSubresource(
+            ServedResources resources,
+            ServiceAccountTokens tokens,
+            AdmissionChain admission,
+            Clock clock,
+            RandomGenerator random) {
+        this.admission = new SubresourceCreateAdmission(admission);
+        this.resources = resources;
+        this.requestKind =
+                Objects.requireNonNull(
+                        resources.kinds().byKind("authentication.k8s.io", "v1", "TokenRequest"));
+        this.tokens = tokens;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    public ApiResponse serve(ServedResource serviceAccounts, ApiRequest request) {
+        OutputFormat format = OutputFormat.negotiateObject(request);
+        var info = request.info();
+        ObjectNode account = require(serviceAccounts, info.namespace(), info.name());
+        DecodedObject decoded = RequestBodies.object(requestKind, request);
+        ObjectNode body = decoded.object();
+        WriteTarget target = WriteTarget.of(serviceAccounts, request);
+        complete(body);
+        List<String> warnings = admission.admit(target, decoded, this::complete);
+        Instant now = clock.instant();
+        TokenClaims claims = claims(account, body, now);
+        ObjectNode answer = body.deepCopy();
+        fill(answer, account, claims);
+        return ResponseEncoder.tree(201, answer, format, warnings);
+    }
+
+    /** Policies that bound the life or the audiences of tokens see the defaults, too. */
+    private void complete(ObjectNode body) {
+        ObjectNode spec = Json.ensureObject(body, "spec");
+        if (!spec.has("expirationSeconds")) {
+            spec.set("expirationSeconds", Json.number(USUAL_SECONDS));
+        }
+        if (spec.path("audiences").isEmpty()) {
+            spec.putArray("audiences").add(tokens.issuer());
+        }
+    }
+
+    private void fill(ObjectNode answer, ObjectNode account, TokenClaims claims) {
+        ObjectNode metadata = answer.putObject("metadata");
+        metadata.put("name", MetadataFields.name(account)).put("namespace", claims.namespace());
+        metadata.put("creationTimestamp", MetadataFields.format(claims.issuedAt()));
+        ObjectNode spec = Json.ensureObject(answer, "spec");
+        var audiences = spec.putArray("audiences");
+        claims.audiences().forEach(audiences::add);
+        spec.put(
+                "expirationSeconds",
+                claims.expiresAt().getEpochSecond() - claims.issuedAt().getEpochSecond());
+        answer.putObject("status")
+                .put("token", tokens.sign(claims))
+                .put("expirationTimestamp", MetadataFields.format(claims.expiresAt()));
+    }
+
+    private TokenClaims claims(ObjectNode account, ObjectNode body, Instant now) {
+        List<String> audiences =
+                Json.at(body, "spec", "audiences").valueStream().map(a -> a.asString("")).toList();
+        JsonNode bound = Json.at(body, "spec", "boundObjectRef");
+        BoundObjects to = bound(account, bound);
+        return new TokenClaims(
+                Uids.next(random),
+                tokens.issuer(),
+                audiences,
+                now,
+                now.plusSeconds(seconds(body)),
+                MetadataFields.namespace(account),
+                reference(account),
+                to.pod(),
+                to.secret(),
+                to.node());
+    }
+
+    private static long seconds(ObjectNode body) {
+        long seconds = Json.at(body, "spec", "expirationSeconds").asLong(0);
+        if (seconds < SHORTEST_SECONDS) {
+            throw invalid(seconds, "may not specify a duration less than 10 minutes");
+        }
+        if (seconds > LONGEST_SECONDS) {
+            throw invalid(seconds, "may not specify a duration larger than 2^32 seconds");
+        }
+        return seconds;
+    }
+
+    private static ApiException invalid(long seconds, String why) {
+        var cause =
+                new Cause(
+                        "FieldValueInvalid",
+                        "Invalid value: " + seconds + ": " + why,
+                        "spec.expirationSeconds");
+        return ApiException.invalid("authentication.k8s.io", "TokenRequest", "", List.of(cause));
+    }
+
+    /** What the token dies with. */
+    private record BoundObjects(
+            @Nullable BoundObjectRef pod, @Nullable BoundObjectRef secret, @Nullable BoundObjectRef node) {}
+
+    private BoundObjects bound(ObjectNode account, JsonNode ref) {
+        String namespace = MetadataFields.namespace(account);
+        String name = ref.path("name").asString("");
+        return switch (ref.path("kind").asString("")) {
+            case "" -> new BoundObjects(null, null, null);
+            case "Pod" -> boundToPod(account, object("pods", namespace, name, ref));
+            case "Secret" ->
+                    new BoundObjects(null, reference(object("secrets", namespace, name, ref)), null);
+            case "Node" -> new BoundObjects(null, null, reference(object("nodes", "", name, ref)));
+            default ->
+                    throw ApiException.badRequest(
+                            "cannot bind token to object of type " + ref.path("kind").asString());
+        };
+    }
+
+    private BoundObjects boundToPod(ObjectNode account, ObjectNode pod) {
+        if (!Json.text(pod, "spec", "serviceAccountName").equals(MetadataFields.name(account))) {
+            throw ApiException.badRequest(
+                    "cannot bind token for serviceaccount \"%s\" to pod running with different serviceaccount name."
+                            .formatted(MetadataFields.name(account)));
+        }
+        String nodeName = Json.text(pod, "spec", "nodeName");
+        ServedResource nodes = resources.require("", "v1", "nodes");
+        StoredObject node = nodeName.isEmpty() ? null : nodes.read(nodes.key("", nodeName));
+        return new BoundObjects(reference(pod), null, node == null ? null : reference(node.object()));
+    }
+
+    private ObjectNode object(String plural, String namespace, String name, JsonNode ref) {
+        ObjectNode object = require(resources.require("", "v1", plural), namespace, name);
+        String uid = ref.path("uid").asString("");
+        if (!uid.isEmpty() && !uid.equals(MetadataFields.uid(object))) {
+            throw ApiException.conflict(
+                    "",
+                    plural,
+                    name,
+                    "the UID in the bound object reference (%s) does not match the UID in record. The object might have been deleted and then recreated"
+                            .formatted(uid));
+        }
+        return object;
+    }
+
+    private static ObjectNode require(ServedResource resource, String namespace, String name) {
+        StoredObject stored = resource.read(resource.key(namespace, name));
+        if (stored == null) {
+            throw ApiException.notFound(resource.kind().group(), resource.kind().plural(), name);
+        }
+        return stored.object();
+    }
+
+    private static BoundObjectRef reference(ObjectNode object) {
+        return new BoundObjectRef(MetadataFields.name(object), MetadataFields.uid(object));
+    }
+}

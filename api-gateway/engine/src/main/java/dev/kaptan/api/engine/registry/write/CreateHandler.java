@@ -1,0 +1,33 @@
+package dev.kaptan.api.engine.registry.write;
+
+import dev.kaptan.api.engine.endpoints.output.OutputFormat;
+import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.registry.ServedResource;
+
+import java.util.ArrayList;
+
+/** POST to a collection. */
+public final class CreateHandler {
+
+    private final WritePipeline pipeline;
+    private final ResponseEncoder encoder;
+
+    public CreateHandler(WritePipeline pipeline, ResponseEncoder encoder) {
+        this.pipeline = pipeline;
+        this.encoder = encoder;
+    }
+
+    public ApiResponse serve(ServedResource resource, ApiRequest request) {
+        OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
+        var kind = resource.kind();
+        WriteTarget target = WriteTarget.of(resource, request);
+        var decoded = RequestBodies.object(kind, request);
+        RequestBodies.alignNamespace(decoded.object(), target);
+        WriteResult created = pipeline.create(target, decoded.object());
+        var warnings = new ArrayList<>(decoded.warnings());
+        warnings.addAll(created.warnings());
+        return encoder.object(201, kind, created.object(), format, warnings);
+    }
+}

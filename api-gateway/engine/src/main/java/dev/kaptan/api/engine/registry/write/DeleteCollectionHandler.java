@@ -1,0 +1,62 @@
+package dev.kaptan.api.engine.registry.write;
+
+import dev.kaptan.api.engine.endpoints.output.OutputFormat;
+import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.read.ListOptions;
+import dev.kaptan.api.engine.storage.cache.CacheSnapshot;
+import dev.kaptan.api.engine.storage.cache.CachedObject;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+
+import tools.jackson.databind.node.ObjectNode;
+
+/** DELETE of a collection: every object that a list with the same parameters shows. */
+public final class DeleteCollectionHandler {
+
+    private final ObjectDeletion deletion;
+    private final ResponseEncoder encoder;
+
+    public DeleteCollectionHandler(ObjectDeletion deletion, ResponseEncoder encoder) {
+        this.deletion = deletion;
+        this.encoder = encoder;
+    }
+
+    public ApiResponse serve(ServedResource resource, ApiRequest request) {
+        OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
+        DeletionOptions options = DeletionOptions.of(request);
+        ListOptions listed = ListOptions.forList(resource, request.info(), request.query());
+        WriteTarget target = WriteTarget.of(resource, request);
+        CacheSnapshot state = resource.cache().consistent();
+        var page = state.list(listed.selection(), "", listed.limit());
+        page.objects().forEach(object -> delete(target, object, options));
+        ObjectNode metadata = Json.object();
+        metadata.put("resourceVersion", Long.toString(state.revision()));
+        return encoder.list(resource.kind(), resource.served(page.objects()), metadata, format);
+    }
+
+    /** One that is gone meanwhile is as good as deleted. */
+    private void delete(WriteTarget target, CachedObject object, DeletionOptions options) {
+        String[] place = object.key().split("/");
+        String name = place[place.length - 1];
+        String namespace = target.resource().kind().namespaced() ? place[place.length - 2] : "";
+        var one =
+                new WriteTarget(
+                        target.resource(),
+                        "",
+                        namespace,
+                        name,
+                        target.user(),
+                        target.manager(),
+                        target.dryRun());
+        try {
+            deletion.delete(one, options);
+        } catch (ApiException e) {
+            if (!e.reason().equals("NotFound")) {
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package dev.kaptan.api.engine.registry.write;
+
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.kind.KindStrategy.PropagationPolicy;
+import dev.kaptan.api.model.protobuf.ProtobufDecoder;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status.Cause;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * {@code DeleteOptions}, from the body or, where there is none, from the query.
+ *
+ * @param gracePeriodSeconds null where the client says nothing
+ * @param propagation null where the client says nothing
+ * @param uid the object must have; empty for any
+ * @param resourceVersion the object must have; empty for any
+ */
+public record DeletionOptions(
+        @Nullable Long gracePeriodSeconds,
+        @Nullable PropagationPolicy propagation,
+        @Nullable Boolean orphanDependents,
+        String uid,
+        String resourceVersion,
+        boolean dryRun) {
+
+    private static final String DEFINITION = "io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions";
+
+    /** Options that say nothing. */
+    public static final DeletionOptions NONE = new DeletionOptions(null, null, null, "", "", false);
+
+    /**
+     * @throws ApiException BadRequest or Invalid, in upstream's words
+     */
+    public static DeletionOptions of(ApiRequest request) {
+        byte[] body = request.body().read();
+        JsonNode tree = body.length == 0 ? fromQuery(request.query()) : parse(request, body);
+        DeletionOptions options = of(tree, request.query());
+        options.validate();
+        return options;
+    }
+
+    /** Options that stand inside another body. */
+    public static DeletionOptions of(JsonNode tree, boolean dryRun) {
+        DeletionOptions options = of(tree, QueryParameters.NONE);
+        options.validate();
+        return dryRun ? options.rehearsed() : options;
+    }
+
+    /**
+     * @throws ApiException Conflict where the object is not the one that the client knows
+     */
+    public void requirePreconditions(WriteTarget target, StoredObject object) {
+        String found = MetadataFields.uid(object.object());
+        if (!uid.isEmpty() && !uid.equals(found)) {
+            throw target.conflict(
+                    "Precondition failed: UID in precondition: %s, UID in object meta: %s"
+                            .formatted(uid, found));
+        }
+        String revision = Long.toString(object.revision());
+        if (!resourceVersion.isEmpty() && !resourceVersion.equals(revision)) {
+            throw target.conflict(
+                    "Precondition failed: ResourceVersion in precondition: %s, ResourceVersion in object meta: %s"
+                            .formatted(resourceVersion, revision));
+        }
+    }
+
+    /** The same after the server itself has changed the object that the client knows. */
+    public DeletionOptions after(StoredObject change) {
+        return resourceVersion.isEmpty()
+                ? this
+                : new DeletionOptions(
+                        gracePeriodSeconds,
+                        propagation,
+                        orphanDependents,
+                        uid,
+                        Long.toString(change.revision()),
+                        dryRun);
+    }
+
+    /** As upstream shows it to webhooks. */
+    ObjectNode toJson() {
+        ObjectNode json = WriteOptions.ofKind("DeleteOptions");
+        if (gracePeriodSeconds != null) {
+            json.put("gracePeriodSeconds", gracePeriodSeconds);
+        }
+        for (var precondition : Map.of("uid", uid, "resourceVersion", resourceVersion).entrySet()) {
+            if (!precondition.getValue().isEmpty()) {
+                Json.ensureObject(json, "preconditions")
+                        .put(precondition.getKey(), precondition.getValue());
+            }
+        }
+        if (orphanDependents != null) {
+            json.put("orphanDependents", orphanDependents);
+        }
+        if (propagation != null) {
+            String name = propagation.name();
+            json.put(
+                    "propagationPolicy",
+                    name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT));
+        }
+        if (dryRun) {
+            json.putArray("dryRun").add("All");
+        }
+        return json;
+    }
+
+    private DeletionOptions rehearsed() {
+        return new DeletionOptions(
+                gracePeriodSeconds, propagation, orphanDependents, uid, resourceVersion, true);
+    }
+
+    private static JsonNode parse(ApiRequest request, byte[] body) {
+        try {
+            return switch (RequestBodies.format(request.contentType())) {
+                case JSON -> Json.parse(body);
+                case YAML -> Yaml.parse(body);
+                case PROTOBUF -> ProtobufDecoder.read(DEFINITION, body);
+            };
+        } catch (MalformedBodyException e) {
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ObjectNode fromQuery(QueryParameters query) {
+        ObjectNode options = Json.object();
+        for (String name : List.of("gracePeriodSeconds", "propagationPolicy", "orphanDependents")) {
+            if (!query.first(name).isEmpty()) {
+                options.put(name, query.first(name));
+            }
+        }
+        return options;
+    }
+
+    private static DeletionOptions of(JsonNode tree, QueryParameters query) {
+        var dryRun = new ArrayList<>(query.all("dryRun"));
+        tree.path("dryRun").forEach(value -> dryRun.add(value.asString("")));
+        String orphan = tree.path("orphanDependents").asString("");
+        return new DeletionOptions(
+                seconds(tree.path("gracePeriodSeconds")),
+                propagation(tree.path("propagationPolicy").asString("")),
+                orphan.isEmpty() ? null : orphan.equals("true"),
+                Json.text(tree, "preconditions", "uid"),
+                Json.text(tree, "preconditions", "resourceVersion"),
+                WriteTarget.dryRun(dryRun));
+    }
+
+    private static @Nullable Long seconds(JsonNode value) {
+        String text = value.asString("");
+        if (text.isEmpty()) {
+            return null;
+        }
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw ApiException.badRequest(
+                    "strconv.ParseInt: parsing \"" + text + "\": invalid syntax");
+        }
+    }
+
+    private static @Nullable PropagationPolicy propagation(String policy) {
+        return switch (policy) {
+            case "" -> null;
+            case "Orphan" -> PropagationPolicy.ORPHAN;
+            case "Background" -> PropagationPolicy.BACKGROUND;
+            case "Foreground" -> PropagationPolicy.FOREGROUND;
+            default ->
+                    throw invalid(
+                            "propagationPolicy",
+                            "Unsupported value: \"%s\": supported values: \"Background\", \"Foreground\", \"Orphan\", \"nil\""
+                                    .formatted(policy));
+        };
+    }
+
+    private void validate() {
+        if (propagation != null && orphanDependents != null) {
+            throw invalid(
+                    "propagationPolicy",
+                    "Invalid value: \"%s\": orphanDependents and deletionPropagation cannot be both set"
+                            .formatted(propagation));
+        }
+    }
+
+    private static ApiException invalid(String field, String message) {
+        return ApiException.invalid(
+                "meta.k8s.io",
+                "DeleteOptions",
+                "",
+                List.of(new Cause("FieldValueInvalid", message, field)));
+    }
+
+    /**
+     * What is to happen to dependents: what the client says, else what the object's finalizers say,
+     * else the kind's default (upstream's {@code deletionFinalizersForGarbageCollection}).
+     */
+    PropagationPolicy propagation(List<String> finalizers, PropagationPolicy otherwise) {
+        if (orphanDependents != null) {
+            return orphanDependents ? PropagationPolicy.ORPHAN : PropagationPolicy.BACKGROUND;
+        }
+        if (propagation != null) {
+            return propagation;
+        }
+        if (finalizers.contains(ObjectDeletion.ORPHAN)) {
+            return PropagationPolicy.ORPHAN;
+        }
+        return finalizers.contains(ObjectDeletion.FOREGROUND) ? PropagationPolicy.FOREGROUND : otherwise;
+    }
+}

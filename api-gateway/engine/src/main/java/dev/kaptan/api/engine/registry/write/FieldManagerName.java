@@ -1,0 +1,54 @@
+package dev.kaptan.api.engine.registry.write;
+
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status.Cause;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+
+import java.util.List;
+
+/** The field manager that a request writes as. */
+final class FieldManagerName {
+
+    private static final int LONGEST_BYTES = 128;
+
+    private FieldManagerName() {}
+
+    /**
+     * What the client calls itself, else the program that its User-Agent names.
+     *
+     * @throws ApiException Invalid where the name is too long
+     */
+    static String of(ApiRequest request) {
+        String given = request.query().first("fieldManager");
+        if (given.getBytes(UTF_8).length > LONGEST_BYTES) {
+            throw invalid(
+                    request,
+                    "fieldManager",
+                    "FieldValueTooLong",
+                    "Too long: may not be more than " + LONGEST_BYTES + " bytes");
+        }
+        return given.isEmpty() ? program(request.userAgent()) : given;
+    }
+
+    private static String program(String userAgent) {
+        int slash = userAgent.indexOf('/');
+        String name = slash < 0 ? userAgent : userAgent.substring(0, slash);
+        String printable = name.replaceAll("[^\\x20-\\x7e]", "");
+        String shown = printable.isBlank() ? "unknown" : printable;
+        return shown.substring(0, Math.min(shown.length(), LONGEST_BYTES));
+    }
+
+    /** What is wrong with the query of a write, as upstream validates its options. */
+    static ApiException invalid(ApiRequest request, String field, String reason, String message) {
+        String options =
+                switch (request.info().verb()) {
+                    case "create" -> "CreateOptions";
+                    case "update" -> "UpdateOptions";
+                    default -> "PatchOptions";
+                };
+        return ApiException.invalid(
+                "meta.k8s.io", options, "", List.of(new Cause(reason, message, field)));
+    }
+}

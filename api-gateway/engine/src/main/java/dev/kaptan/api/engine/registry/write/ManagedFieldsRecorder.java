@@ -1,0 +1,42 @@
+package dev.kaptan.api.engine.registry.write;
+
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.apply.FieldManager;
+import dev.kaptan.api.model.apply.FieldManager.WriteInfo;
+
+import java.time.Clock;
+
+/** Records the owners of fields in {@code metadata.managedFields}. */
+final class ManagedFieldsRecorder {
+
+    private ManagedFieldsRecorder() {}
+
+    /** The field manager for one write. */
+    static FieldManager manager(WriteTarget target, WriteScope part, Clock clock) {
+        var resource = target.resource();
+        var writer =
+                new WriteInfo(
+                        target.manager(),
+                        target.subresource(),
+                        resource.kind().apiVersion(),
+                        MetadataFields.format(clock.instant()));
+        return new FieldManager(resource::convert, writer, ignored(target, part));
+    }
+
+    /** Fields that this write cannot change are restored later, so it must not own them. */
+    private static String[] ignored(WriteTarget target, WriteScope part) {
+        boolean separate = target.resource().kind().subresource("status") != null;
+        return switch (part) {
+            case MAIN -> separate ? new String[] {"status"} : new String[0];
+            case STATUS -> new String[] {"spec", "metadata.labels"};
+            case SUBRESOURCE, AS_COMPUTED -> new String[0];
+        };
+    }
+
+    /** A subresource that computes one change itself leaves the owners as they are. */
+    static void update(PendingWrite draft, Clock clock) {
+        if (!draft.recorded() && draft.part() != WriteScope.AS_COMPUTED) {
+            manager(draft.target(), draft.part(), clock).update(draft.oldObject(), draft.object());
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package dev.kaptan.api.engine.registry.write;
+
+import dev.kaptan.api.engine.endpoints.output.OutputFormat;
+import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.decode.FieldValidation;
+import dev.kaptan.api.model.decode.ObjectDecoder;
+import dev.kaptan.api.model.status.ApiException;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** PATCH of an object or of its status. */
+public final class PatchHandler {
+
+    private final ServerSideApplyHandler applying;
+    private final WritePipeline pipeline;
+    private final ResponseEncoder encoder;
+
+    public PatchHandler(WritePipeline pipeline, ResponseEncoder encoder, Clock clock) {
+        this.applying = new ServerSideApplyHandler(pipeline, encoder, clock);
+        this.pipeline = pipeline;
+        this.encoder = encoder;
+    }
+
+    public ApiResponse serve(ServedResource resource, ApiRequest request, WriteScope part) {
+        if (ServerSideApplyHandler.asked(request)) {
+            return applying.serve(resource, request, part);
+        }
+        OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
+        if (!request.query().first("force").isEmpty()) {
+            throw FieldManagerName.invalid(
+                    request,
+                    "force",
+                    "FieldValueForbidden",
+                    "Forbidden: may not be specified for non-apply patch");
+        }
+        WriteTarget target = WriteTarget.of(resource, request);
+        Patch patch = Patch.of(resource.kind(), request);
+        var validation = RequestBodies.validation(request);
+        Set<String> warnings = new LinkedHashSet<>();
+        WriteResult result =
+                pipeline.write(
+                        target,
+                        part,
+                        UpdateFunction.ofExisting(
+                                target,
+                                old -> {
+                                    warnings.clear();
+                                    return patched(target, patch, old, validation, warnings);
+                                }));
+        warnings.addAll(result.warnings());
+        return encoder.object(200, resource.kind(), result.object(), format, List.copyOf(warnings));
+    }
+
+    private static ObjectNode patched(
+            WriteTarget target,
+            Patch patch,
+            ObjectNode old,
+            FieldValidation validation,
+            Set<String> warnings) {
+        var kind = target.resource().kind();
+        ObjectNode result = patch.apply(old, kind.schema());
+        var checked = ObjectDecoder.check(kind, result, validation);
+        warnings.addAll(checked.warnings());
+        ObjectNode object = checked.object();
+        RequestBodies.alignNamespace(object, target);
+        if (!MetadataFields.name(object).equals(target.name())) {
+            throw ApiException.badRequest(
+                    "the name of the object (%s) does not match the name on the URL (%s)"
+                            .formatted(MetadataFields.name(object), target.name()));
+        }
+        return object;
+    }
+}

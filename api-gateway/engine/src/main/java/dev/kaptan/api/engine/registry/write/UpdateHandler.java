@@ -1,0 +1,56 @@
+package dev.kaptan.api.engine.registry.write;
+
+import dev.kaptan.api.engine.endpoints.output.OutputFormat;
+import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.engine.storage.object.StoredJson;
+import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.ArrayList;
+
+/** PUT of an object or of its status. */
+public final class UpdateHandler {
+
+    private final WritePipeline pipeline;
+    private final ResponseEncoder encoder;
+
+    public UpdateHandler(WritePipeline pipeline, ResponseEncoder encoder) {
+        this.pipeline = pipeline;
+        this.encoder = encoder;
+    }
+
+    public ApiResponse serve(ServedResource resource, ApiRequest request, WriteScope part) {
+        OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
+        WriteTarget target = WriteTarget.of(resource, request);
+        DecodedObject decoded = RequestBodies.object(resource.kind(), request);
+        ObjectNode body = decoded.object();
+        RequestBodies.alignNamespace(body, target);
+        RequestBodies.alignName(body, target);
+        boolean creates = part == WriteScope.MAIN && mayCreate(resource, body);
+        WriteResult result =
+                pipeline.write(
+                        target,
+                        part,
+                        old -> {
+                            if (old == null && !creates) {
+                                throw target.notFound();
+                            }
+                            return body.deepCopy();
+                        });
+        var warnings = new ArrayList<>(decoded.warnings());
+        warnings.addAll(result.warnings());
+        return encoder.object(result.code(), resource.kind(), result.object(), format, warnings);
+    }
+
+    /** A request with a resourceVersion or uid refers to an existing object. */
+    private static boolean mayCreate(ServedResource resource, ObjectNode body) {
+        return resource.kind().strategy().createsOnUpdate()
+                && StoredJson.revisionOf(body) == 0
+                && MetadataFields.uid(body).isEmpty();
+    }
+}

@@ -1,0 +1,159 @@
+package dev.kaptan.api.engine.registry.write;
+
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.WriteSideEffects;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status.Cause;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/**
+ * What a write is aimed at.
+ *
+ * @param name empty where the body tells it
+ * @param manager the field manager that the client writes as
+ * @param dryRun whether all is done but the writing
+ * @param options what the client says of the write
+ */
+public record WriteTarget(
+        ServedResource resource,
+        String subresource,
+        String namespace,
+        String name,
+        User user,
+        String manager,
+        boolean dryRun,
+        WriteOptions options) {
+
+    /** The aim of a write of the server's own. */
+    public WriteTarget(
+            ServedResource resource,
+            String subresource,
+            String namespace,
+            String name,
+            User user,
+            String manager,
+            boolean dryRun) {
+        this(resource, subresource, namespace, name, user, manager, dryRun, WriteOptions.NONE);
+    }
+
+    /**
+     * @throws ApiException Invalid where {@code dryRun} is anything but {@code All}
+     */
+    public static WriteTarget of(ServedResource resource, ApiRequest request) {
+        var info = request.info();
+        return new WriteTarget(
+                resource,
+                info.subresource(),
+                info.namespace(),
+                info.name(),
+                request.user(),
+                FieldManagerName.of(request),
+                dryRun(request.query().all("dryRun")),
+                WriteOptions.of(request));
+    }
+
+    static boolean dryRun(List<String> values) {
+        for (String value : values) {
+            if (!value.equals("All")) {
+                var cause =
+                        new Cause(
+                                "FieldValueNotSupported",
+                                "Unsupported value: \"" + value + "\": supported values: \"All\"",
+                                "dryRun");
+                throw ApiException.invalid("meta.k8s.io", "CreateOptions", "", List.of(cause));
+            }
+        }
+        return !values.isEmpty();
+    }
+
+    public WriteTarget named(String other) {
+        return new WriteTarget(resource, subresource, namespace, other, user, manager, dryRun, options);
+    }
+
+    /** The same aim of a write through a subresource. */
+    public WriteTarget part(String name) {
+        return new WriteTarget(resource, name, namespace, this.name, user, manager, dryRun, options);
+    }
+
+    public String key() {
+        return resource.key(namespace, name);
+    }
+
+    /** What authorization is asked for another verb on the same object. */
+    RequestInfo access(String verb) {
+        var kind = resource.kind();
+        return new RequestInfo(
+                true,
+                verb,
+                "",
+                kind.group(),
+                kind.version(),
+                namespace,
+                kind.plural(),
+                subresource,
+                name);
+    }
+
+    /** What admission is told of a write. */
+    public AdmissionRequest admission(
+            Operation operation,
+            @Nullable ObjectNode object,
+            @Nullable ObjectNode old,
+            WriteSideEffects effects) {
+        return admission(operation, object, old, options.json(operation), dryRun, effects);
+    }
+
+    /** What admission is told of a deletion, whose options stand in its body. */
+    AdmissionRequest deletion(ObjectNode old, DeletionOptions deletion, WriteSideEffects effects) {
+        return admission(
+                Operation.DELETE, null, old, deletion.toJson(), deletion.dryRun(), effects);
+    }
+
+    private AdmissionRequest admission(
+            Operation operation,
+            @Nullable ObjectNode object,
+            @Nullable ObjectNode old,
+            ObjectNode said,
+            boolean rehearsed,
+            WriteSideEffects effects) {
+        return new AdmissionRequest(
+                operation,
+                resource,
+                subresource,
+                namespace,
+                name,
+                object,
+                old,
+                user,
+                rehearsed,
+                said,
+                effects);
+    }
+
+    public ApiException notFound() {
+        return ApiException.notFound(resource.kind().group(), resource.kind().plural(), name);
+    }
+
+    ApiException conflict(String explanation) {
+        var kind = resource.kind();
+        return ApiException.conflict(kind.group(), kind.plural(), name, explanation);
+    }
+
+    ApiException modified() {
+        return ApiException.modified(resource.kind().group(), resource.kind().plural(), name);
+    }
+
+    ApiException invalid(List<Cause> causes) {
+        return ApiException.invalid(resource.kind().group(), resource.kind().kind(), name, causes);
+    }
+}

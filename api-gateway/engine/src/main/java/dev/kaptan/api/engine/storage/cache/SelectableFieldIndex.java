@@ -1,0 +1,90 @@
+package dev.kaptan.api.engine.storage.cache;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.SelectableField;
+import dev.kaptan.api.model.kind.StorageConversion;
+import dev.kaptan.api.model.status.ApiException;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The selectable fields of all versions of a resource, in the order in which {@link
+ * CachedObject#fields} has their values. A field that several versions read alike is there once.
+ */
+public final class SelectableFieldIndex {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SelectableFieldIndex.class);
+
+    /**
+     * A field, and the form of the object that it is read from.
+     *
+     * @param form null for the form in which the object is stored
+     */
+    private record IndexedField(@Nullable StorageConversion form, SelectableField field) {
+        static IndexedField of(Kind version, SelectableField field) {
+            boolean inEveryForm = field.label().startsWith("metadata.");
+            return new IndexedField(inEveryForm ? null : version.strategy().storedForm(), field);
+        }
+    }
+
+    private final List<IndexedField> columns;
+
+    public SelectableFieldIndex(List<Kind> versions) {
+        this.columns =
+                versions.stream()
+                        .flatMap(version ->
+                                version.selectableFields().stream()
+                                        .map(field -> IndexedField.of(version, field)))
+                        .distinct()
+                        .toList();
+    }
+
+    /** The values of all fields. */
+    List<String> valuesOf(ObjectNode stored) {
+        Map<StorageConversion, ObjectNode> converted = new HashMap<>();
+        var values = new ArrayList<String>(columns.size());
+        for (IndexedField column : columns) {
+            StorageConversion form = column.form();
+            ObjectNode object =
+                    form == null
+                            ? stored
+                            : converted.computeIfAbsent(form, each -> served(each, stored));
+            values.add(column.field().valueOf(object));
+        }
+        return List.copyOf(values);
+    }
+
+    /** An object that cannot be converted is there for all other selectors. */
+    private static ObjectNode served(StorageConversion form, ObjectNode stored) {
+        try {
+            return form.fromStored(stored);
+        } catch (ApiException e) {
+            LOG.warn("fields of an object cannot be selected: {}", e.getMessage());
+            return Json.object();
+        }
+    }
+
+    /**
+     * The place of a version's field.
+     *
+     * @throws IllegalArgumentException where the version has no such field
+     */
+    int placeOf(Kind version, String label) {
+        SelectableField field = version.selectableField(label);
+        int place = field == null ? -1 : columns.indexOf(IndexedField.of(version, field));
+        if (place < 0) {
+            throw new IllegalArgumentException("field label not supported: " + label);
+        }
+        return place;
+    }
+}

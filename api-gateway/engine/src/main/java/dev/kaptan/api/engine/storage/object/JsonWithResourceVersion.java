@@ -1,0 +1,110 @@
+package dev.kaptan.api.engine.storage.object;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.IOException;
+import java.io.OutputStream;
+
+/**
+ * An object's JSON with a resourceVersion that is set in on output. The kept bytes are the stored
+ * ones, so that a cache holds no copy of what the store holds already.
+ */
+public final class JsonWithResourceVersion {
+
+    private static final byte[] METADATA = "\"metadata\":{".getBytes(US_ASCII);
+    private static final byte[] REVISION = "\"resourceVersion\":\"".getBytes(US_ASCII);
+
+    private final byte[] stored;
+
+    /** Where {@code metadata} opens: the resourceVersion goes here. */
+    private final int open;
+
+    /** Where the rest begins, behind a resourceVersion of the stored bytes' own. */
+    private final int rest;
+
+    private final byte[] inserted;
+
+    /**
+     * @param stored JSON of an object, never changed; a resourceVersion in front of its metadata is
+     *     replaced
+     * @throws IllegalArgumentException where it has no metadata
+     */
+    public JsonWithResourceVersion(byte[] stored, long revision) {
+        this.stored = stored;
+        this.open = indexAfterMetadata(stored);
+        this.rest = startsWith(stored, REVISION, open) ? endOfRevision(stored, open) : open;
+        this.inserted = inserted(revision, stored[rest] != '}');
+    }
+
+    /**
+     * @throws IllegalArgumentException where JSON has no place for a resourceVersion
+     */
+    public static void requireMetadata(byte[] stored) {
+        indexAfterMetadata(stored);
+    }
+
+    private static byte[] inserted(long revision, boolean more) {
+        byte[] number = Long.toString(revision).getBytes(US_ASCII);
+        byte[] inserted = new byte[REVISION.length + number.length + (more ? 2 : 1)];
+        System.arraycopy(REVISION, 0, inserted, 0, REVISION.length);
+        System.arraycopy(number, 0, inserted, REVISION.length, number.length);
+        inserted[REVISION.length + number.length] = '"';
+        if (more) {
+            inserted[inserted.length - 1] = ',';
+        }
+        return inserted;
+    }
+
+    public int length() {
+        return open + inserted.length + stored.length - rest;
+    }
+
+    public void writeTo(OutputStream out) throws IOException {
+        out.write(stored, 0, open);
+        out.write(inserted);
+        out.write(stored, rest, stored.length - rest);
+    }
+
+    /** Copies all of it into a larger array. */
+    public void copyTo(byte[] target, int at) {
+        System.arraycopy(stored, 0, target, at, open);
+        System.arraycopy(inserted, 0, target, at + open, inserted.length);
+        System.arraycopy(stored, rest, target, at + open + inserted.length, stored.length - rest);
+    }
+
+    public byte[] bytes() {
+        byte[] bytes = new byte[length()];
+        copyTo(bytes, 0);
+        return bytes;
+    }
+
+    private static int indexAfterMetadata(byte[] json) {
+        for (int at = 0; at + METADATA.length <= json.length; at++) {
+            if (startsWith(json, METADATA, at)) {
+                return at + METADATA.length;
+            }
+        }
+        throw new IllegalArgumentException("the JSON of an object has no metadata");
+    }
+
+    private static int endOfRevision(byte[] json, int open) {
+        int at = open + REVISION.length;
+        while (json[at] != '"') {
+            at++;
+        }
+        at++;
+        return json[at] == ',' ? at + 1 : at;
+    }
+
+    static boolean startsWith(byte[] json, byte[] part, int at) {
+        if (at + part.length > json.length) {
+            return false;
+        }
+        for (int i = 0; i < part.length; i++) {
+            if (json[at + i] != part[i]) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,5 +1,0 @@
-/** Signs and verifies tokens of service accounts; never decides who may request one. */
-@NullMarked
-package dev.kaptan.api.engine.token;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** How webhooks that users run are found and called; it never knows what they are asked. */
-@NullMarked
-package dev.kaptan.api.engine.webhook;
-
-import org.jspecify.annotations.NullMarked;

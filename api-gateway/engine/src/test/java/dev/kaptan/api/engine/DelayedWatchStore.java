@@ -1,0 +1,116 @@
+package dev.kaptan.api.engine;
+
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.StoreException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+
+/** A store whose watches tell nothing from {@link #hold} on, so that every cache is old. */
+final class DelayedWatchStore implements KeyValueStore {
+
+    private final KeyValueStore store;
+    private volatile CountDownLatch held = new CountDownLatch(0);
+    private volatile Duration delay = Duration.ZERO;
+
+    DelayedWatchStore(KeyValueStore store) {
+        this.store = store;
+    }
+
+    void hold() {
+        held = new CountDownLatch(1);
+    }
+
+    /** Has each change take that long from now on, one after the other. */
+    void slowDown(Duration each) {
+        delay = each;
+    }
+
+    void release() {
+        held.countDown();
+    }
+
+    @Override
+    public AutoCloseable watch(String prefix, long startRevision, Listener listener) {
+        return store.watch(prefix, startRevision, new DelayedListener(listener));
+    }
+
+    private final class DelayedListener implements Listener {
+        private final Listener listener;
+
+        DelayedListener(Listener listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public void events(long revision, List<Event> events) {
+            await();
+            LockSupport.parkNanos(delay.toNanos());
+            listener.events(revision, events);
+        }
+
+        @Override
+        public void progress(long revision) {
+            await();
+            listener.progress(revision);
+        }
+
+        @Override
+        public void failed(StoreException cause) {
+            listener.failed(cause);
+        }
+
+        private void await() {
+            try {
+                held.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    @Override
+    public @Nullable Entry get(String key) {
+        return store.get(key);
+    }
+
+    @Override
+    public RangeResult list(String prefix, @Nullable String startAfter, int limit, long revision) {
+        return store.list(prefix, startAfter, limit, revision);
+    }
+
+    @Override
+    public long currentRevision() {
+        return store.currentRevision();
+    }
+
+    @Override
+    public WriteOutcome put(String key, byte[] value, long expectedModRevision) {
+        return store.put(key, value, expectedModRevision);
+    }
+
+    @Override
+    public WriteOutcome putExpiring(String key, byte[] value, long expected, long ttlSeconds) {
+        return store.putExpiring(key, value, expected, ttlSeconds);
+    }
+
+    @Override
+    public WriteOutcome delete(String key, long expectedModRevision) {
+        return store.delete(key, expectedModRevision);
+    }
+
+    @Override
+    public void requestProgress() {
+        store.requestProgress();
+    }
+
+    @Override
+    public void close() {
+        release();
+        store.close();
+    }
+}

@@ -1,0 +1,55 @@
+package dev.kaptan.api.engine;
+
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** What a server does by itself while nobody wants anything of it. */
+class IdleServerTest {
+
+    private static final String LEVELS =
+            "/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations";
+
+    private record UpdateRecordingPlugin(Queue<String> updated) implements AdmissionPlugin {
+
+        @Override
+        public boolean handles(Operation operation) {
+            return operation == Operation.UPDATE;
+        }
+
+        @Override
+        public void mutate(AdmissionRequest request) {
+            updated.add(request.resource().kind().plural());
+        }
+    }
+
+    /** Webhooks would be called every few seconds for ever. */
+    @Test
+    @Timeout(60)
+    void policiesAreNotAskedAboutObjectsThatStayAsTheyAre() throws InterruptedException {
+        var updated = new ConcurrentLinkedQueue<String>();
+        var admission = new AdmissionConfig(Set.of(), List.of(new UpdateRecordingPlugin(updated)));
+        var clock = Clock.systemUTC();
+        try (var cluster = new TestServer(clock, new InMemoryKeyValueStore(clock), admission)) {
+            int all = cluster.get(LEVELS).path("items").size();
+            cluster.delete(LEVELS);
+            while (cluster.get(LEVELS).path("items").size() < all) {
+                Thread.sleep(100); // the server looks at the endpoints before it makes these again
+            }
+        }
+        assertThat(updated).doesNotContain("endpoints", "endpointslices");
+    }
+}

@@ -1,0 +1,64 @@
+package dev.kaptan.api.engine.registry.service;
+
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+
+class LegacyIpAllocationsTest {
+
+    private static final class MutableClock extends Clock {
+        private Instant now = Instant.parse("2026-12-24T12:00:00Z");
+
+        @Override
+        public ZoneId getZone() {
+            return ZoneOffset.UTC;
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+            return this;
+        }
+
+        @Override
+        public Instant instant() {
+            return now;
+        }
+    }
+
+    private final MutableClock time = new MutableClock();
+    private final KeyValueAllocations claims =
+            new KeyValueAllocations(new InMemoryKeyValueStore(time), "/claims/", time);
+
+    @Test
+    void holdWhileServersOfBothVersionsMayRun() {
+        claims.take("10.96.0.5", "default/old");
+        var earlier = new LegacyIpAllocations(claims, time);
+        assertThat(earlier.take("10.96.0.5", "default/new")).isFalse();
+        assertThat(earlier.take("10.96.0.6", "default/new")).isTrue();
+        assertThat(claims.find("10.96.0.6")).as("an earlier server sees it").isNotNull();
+        earlier.release("10.96.0.6", "default/new");
+        assertThat(claims.find("10.96.0.6")).isNull();
+        earlier.retire();
+        assertThat(claims.all()).hasSize(1);
+
+        time.now = time.now.plus(Duration.ofMinutes(61));
+        assertThat(earlier.take("10.96.0.5", "default/new")).isTrue();
+        earlier.retire();
+        assertThat(claims.all()).isEmpty();
+    }
+
+    @Test
+    void costNothingWhereThereAreNone() {
+        var earlier = new LegacyIpAllocations(claims, time);
+        assertThat(earlier.take("10.96.0.5", "default/new")).isTrue();
+        assertThat(claims.all()).isEmpty();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.kaptan.cli.api;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Checks that the API server handles a request. It leaves the store out: a restart does not repair
+ * an etcd or a quorum, and would interrupt DNS and Ingress.
+ */
+public final class ApiServerLivenessCheck implements BooleanSupplier, AutoCloseable {
+
+    private final KubernetesClient client;
+
+    public ApiServerLivenessCheck(Path kubeconfig) {
+        this.client = ApiClients.client(kubeconfig);
+    }
+
+    /** Any HTTP status is a response; an administrator's policy may refuse the request. */
+    @Override
+    public boolean getAsBoolean() {
+        try {
+            client.raw("/livez/ping");
+            return true;
+        } catch (KubernetesClientException e) {
+            return e.getCode() > 0;
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.kaptan.cli.audit;
+
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.Kind;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * An object as kubectl names it, {@code deployment/web}.
+ *
+ * @param resources the plural names that it may have: those of custom kinds are not known here
+ * @param namespace where it is, if it is in one
+ */
+record AuditTarget(Set<String> resources, String namespace, String name) {
+
+    /**
+     * @throws IllegalArgumentException where the text is not of the form kind/name
+     */
+    static AuditTarget of(String text, String namespace) {
+        String[] parts = text.split("/", 2);
+        if (parts.length != 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is no object: name it as in deployment/web");
+        }
+        String type = parts[0].toLowerCase(Locale.ROOT).split("\\.", 2)[0];
+        for (Kind kind : BuiltInKinds.kinds().all()) {
+            if (!kind.plural().isEmpty() && isCalled(kind, type)) {
+                return new AuditTarget(Set.of(kind.plural()), namespace, parts[1]);
+            }
+        }
+        String ies = type.replaceFirst("y$", "") + "ies";
+        return new AuditTarget(Set.of(type, type + "s", type + "es", ies), namespace, parts[1]);
+    }
+
+    private static boolean isCalled(Kind kind, String type) {
+        return type.equals(kind.plural())
+                || type.equals(kind.singular())
+                || type.equals(kind.kind().toLowerCase(Locale.ROOT))
+                || kind.shortNames().contains(type);
+    }
+
+    /** Whether it is the object that an event is about. */
+    boolean is(JsonNode objectRef) {
+        String resource = Json.text(objectRef, "resource");
+        String place = Json.text(objectRef, "namespace");
+        return resources.contains(resource)
+                && name.equals(Json.text(objectRef, "name"))
+                && (place.isEmpty() || place.equals(namespace) || resource.equals("namespaces"));
+    }
+}

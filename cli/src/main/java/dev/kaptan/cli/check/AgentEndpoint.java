@@ -1,0 +1,50 @@
+package dev.kaptan.cli.check;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The agent of a node that is ready. */
+record AgentEndpoint(String node, URI address) {
+
+    /** Those that say where they are: anybody who may create Nodes can make up others. */
+    static List<AgentEndpoint> of(List<Node> nodes) {
+        var agents = new ArrayList<AgentEndpoint>();
+        for (Node node : nodes) {
+            NodeStatus status = node.getStatus();
+            if (status == null
+                    || !Readiness.isNodeReady(node)
+                    || status.getDaemonEndpoints() == null
+                    || status.getDaemonEndpoints().getKubeletEndpoint() == null) {
+                continue;
+            }
+            int port = status.getDaemonEndpoints().getKubeletEndpoint().getPort();
+            Stream.concat(
+                            Stream.ofNullable(ownAddress(node)),
+                            status.getAddresses().stream()
+                                    .filter(each -> each.getType().equals("InternalIP"))
+                                    .map(each -> each.getAddress()))
+                    .map(address -> "https://" + host(address) + ":" + port)
+                    .findFirst()
+                    .ifPresent(url ->
+                            agents.add(new AgentEndpoint(node.getMetadata().getName(), URI.create(url))));
+        }
+        return agents;
+    }
+
+    private static @Nullable String ownAddress(Node node) {
+        var annotations = node.getMetadata().getAnnotations();
+        return annotations == null ? null : annotations.get("kaptan.dev/agent-address");
+    }
+
+    private static String host(String address) {
+        return address.contains(":") ? "[" + address + "]" : address;
+    }
+}

@@ -1,0 +1,26 @@
+package dev.kaptan.cli.check;
+
+import dev.kaptan.cli.permissions.RbacSnapshot;
+
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import java.util.List;
+
+/** The objects of a cluster that say who may do what, and what runs. */
+public record ClusterObjects(
+        RbacSnapshot grants,
+        List<Namespace> namespaces,
+        List<Pod> pods,
+        List<NetworkPolicy> networkPolicies) {
+
+    public static ClusterObjects read(KubernetesClient client) {
+        return new ClusterObjects(
+                RbacSnapshot.read(client),
+                client.namespaces().list().getItems(),
+                client.pods().inAnyNamespace().list().getItems(),
+                client.network().v1().networkPolicies().inAnyNamespace().list().getItems());
+    }
+}

@@ -1,0 +1,88 @@
+package dev.kaptan.cli.check;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.SecureRandom;
+
+/**
+ * Offers a server an outdated version of TLS. Java's own client refuses to do so, which is why the
+ * first message (RFC 4346, 7.4.1.2) is written by hand.
+ */
+final class TlsProbe {
+
+    /** The minor numbers on the wire of TLS 1.0 and 1.1. */
+    private static final int[] OUTDATED = {1, 2};
+
+    private static final int HANDSHAKE = 0x16;
+    private static final int MAJOR = 3;
+    private static final int TIMEOUT_MILLIS = 5000;
+
+    /** With ECDSA and RSA certificates, and none at all in case nothing else is left. */
+    private static final int[] SUITES = {
+        0xc009, 0xc00a, 0xc013, 0xc014, 0x002f, 0x0035, 0x000a, 0x00ff
+    };
+
+    /** The groups P-256, P-384 and P-521, and uncompressed points (RFC 8422). */
+    private static final byte[] EXTENSIONS = {
+        0, 10, 0, 8, 0, 6, 0, 23, 0, 24, 0, 25, 0, 11, 0, 2, 1, 0
+    };
+
+    private TlsProbe() {}
+
+    /** Whether the server goes on with such a handshake. One that cannot be reached does not. */
+    static boolean takesOutdated(InetSocketAddress server) {
+        for (int minor : OUTDATED) {
+            if (takes(server, minor)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean takes(InetSocketAddress server, int minor) {
+        try (var socket = new Socket()) {
+            socket.connect(server, TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.getOutputStream().write(hello(minor));
+            return socket.getInputStream().read() == HANDSHAKE;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    private static byte[] hello(int minor) {
+        var random = new byte[32];
+        new SecureRandom().nextBytes(random);
+        var body = new ByteArrayOutputStream();
+        body.write(MAJOR);
+        body.write(minor);
+        body.writeBytes(random);
+        body.write(0); // no session
+        number(body, SUITES.length * 2);
+        for (int suite : SUITES) {
+            number(body, suite);
+        }
+        body.write(1);
+        body.write(0); // no compression
+        number(body, EXTENSIONS.length);
+        body.writeBytes(EXTENSIONS);
+
+        var message = new ByteArrayOutputStream();
+        message.write(HANDSHAKE);
+        message.write(MAJOR);
+        message.write(1);
+        number(message, body.size() + 4);
+        message.write(1); // ClientHello
+        message.write(0);
+        number(message, body.size());
+        message.writeBytes(body.toByteArray());
+        return message.toByteArray();
+    }
+
+    private static void number(ByteArrayOutputStream out, int value) {
+        out.write(value >> 8);
+        out.write(value);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.engine.DockerHostFile;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.engine.PackageUpdateChecker;
+import dev.kaptan.cli.startup.StartupProgress;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.embedded.EngineSettings;
+import dev.kaptan.runtime.embedded.EngineSupervisor;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Brings the container engine beside the services, if it is one of Kaptan's own. */
+public final class EngineStarter implements AutoCloseable {
+
+    private final @Nullable EngineSupervisor keeper;
+    private final PackageUpdateChecker upkeep;
+
+    private EngineStarter(@Nullable EngineSupervisor keeper, PackageUpdateChecker upkeep) {
+        this.keeper = keeper;
+        this.upkeep = upkeep;
+    }
+
+    /** Returns at once, unless network tools have to be fetched first. */
+    static EngineStarter of(ClusterOptions options) throws IOException, InterruptedException {
+        return of(options.dataDirectory(), options.engine(), options.nodeNames());
+    }
+
+    /** Returns at once, unless network tools have to be fetched first. */
+    public static EngineStarter of(Path dataDirectory, NodeEngine engine, List<String> nodes)
+            throws IOException, InterruptedException {
+        var keeper = keeper(dataDirectory, engine, nodes);
+        try {
+            return new EngineStarter(keeper, PackageUpdateChecker.start(dataDirectory, engine));
+        } catch (IOException | InterruptedException e) {
+            if (keeper != null) {
+                keeper.close();
+            }
+            throw e;
+        }
+    }
+
+    private static @Nullable EngineSupervisor keeper(
+            Path dataDirectory, NodeEngine engine, List<String> nodes) throws IOException {
+        var last = new DockerHostFile(dataDirectory);
+        return switch (engine) {
+            case NodeEngine.Simulated _ -> null;
+            case NodeEngine.Docker docker -> {
+                if (!docker.isMissing()) {
+                    last.write(docker);
+                }
+                yield null;
+            }
+            case NodeEngine.Embedded(var directory, var range) -> {
+                last.forget();
+                var own = new EmbeddedEngine(EngineSettings.of(directory, nodes));
+                var progress = new StartupProgress(dataDirectory);
+                yield EngineSupervisor.start(own, progress::tell);
+            }
+        };
+    }
+
+    /** Returns when the engine runs or the first attempt to start it has failed. */
+    public void await() throws InterruptedException {
+        if (keeper != null) {
+            keeper.awaitFirstAttempt();
+        }
+    }
+
+    /** Leaves the engine to the containers that run on it. */
+    @Override
+    public void close() {
+        upkeep.close();
+        if (keeper != null) {
+            keeper.close();
+        }
+    }
+}

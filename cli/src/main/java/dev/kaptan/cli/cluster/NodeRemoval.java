@@ -1,0 +1,84 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.drain.NodeDrain;
+import dev.kaptan.cli.engine.NodeCleanup;
+import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.startup.StartupProgress;
+import dev.kaptan.client.meta.FailureMessage;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Removes the nodes that a data directory has beyond the wanted number. Their agents have to run
+ * for the drain, and must have stopped before their Node objects are deleted. Their credentials go
+ * last, so that the next start resumes an interrupted removal.
+ *
+ * @param options of the cluster without those nodes
+ */
+public record NodeRemoval(ClusterOptions options, List<String> nodes) {
+
+    private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(2);
+
+    public static NodeRemoval of(ClusterOptions options) {
+        int existing = new DataDirectoryLayout(options.dataDirectory()).nodes();
+        var all = options.withNodes(Math.max(existing, options.nodes())).nodeNames();
+        return new NodeRemoval(options, all.subList(options.nodes(), all.size()));
+    }
+
+    /** The options of the cluster that still has those nodes. */
+    public ClusterOptions before() {
+        return options.withNodes(options.nodes() + nodes.size());
+    }
+
+    /** Returns a line for the user if the nodes cannot be drained, and have to stay. */
+    public Optional<String> drain(ClusterPki pki) throws InterruptedException {
+        try (var client = ApiClients.client(pki.kubeconfig("kubeconfig"))) {
+            return new NodeDrain(client, DRAIN_TIMEOUT, new StartupProgress(options.dataDirectory())::tell)
+                    .drain(nodes)
+                    .map(reason ->
+                            "kaptan: cannot remove %s: %s%n"
+                                    .formatted(String.join(", ", nodes), reason));
+        }
+    }
+
+    /** Call while the cluster is stopped. */
+    public void removeFromHost() throws IOException {
+        for (var node : nodes) {
+            var containers = new NodeCleanup(options.dataDirectory(), node);
+            containers.removeFrom(options.engine());
+            containers.deleteFiles();
+        }
+    }
+
+    /** Deletes the Node objects and the credentials, and returns lines for the user. */
+    public String finish(ClusterPki pki) throws IOException {
+        if (nodes.isEmpty()) {
+            return "";
+        }
+        try (var client = ApiClients.client(pki.kubeconfig("kubeconfig"))) {
+            for (var node : nodes.reversed()) {
+                client.nodes().withName(node).delete();
+                // Those of DaemonSets, whose containers are gone already.
+                client.pods()
+                        .inAnyNamespace()
+                        .withField("spec.nodeName", node)
+                        .list()
+                        .getItems()
+                        .forEach(pod -> client.resource(pod).withGracePeriod(0).delete());
+                new DataDirectoryLayout(options.dataDirectory()).deleteCredentials(node);
+            }
+            return "  drained and removed: %s%n".formatted(String.join(", ", nodes));
+        } catch (KubernetesClientException e) {
+            return "kaptan: a drained node cannot be deleted yet: %s%n"
+                    .formatted(FailureMessage.of(e));
+        }
+    }
+}

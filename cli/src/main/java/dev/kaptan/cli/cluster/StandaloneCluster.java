@@ -1,0 +1,193 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.agent.AgentApplication;
+import dev.kaptan.agent.boot.network.SharedHost;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.join.ControlPlaneConfig;
+import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.startup.StartupException;
+import dev.kaptan.cli.store.StoreStarter;
+import dev.kaptan.controller.ControllerApplication;
+import dev.kaptan.gateway.GatewayApplication;
+import dev.kaptan.scheduler.SchedulerApplication;
+import dev.kaptan.state.node.StateNode;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * The running services. They are started side by side, each waits by itself for those it needs;
+ * they are stopped from the agents back to the store.
+ */
+final class StandaloneCluster implements AutoCloseable {
+
+    private final Deque<ConfigurableApplicationContext> running = new ArrayDeque<>();
+
+    private StandaloneCluster() {}
+
+    /**
+     * Starts everything and returns when every service has started; readiness is the API's to tell.
+     * @throws StartupException naming the service; those that had started are stopped again
+     */
+    static StandaloneCluster start(ClusterOptions options, ClusterPki pki) {
+        var arguments = new ServiceArguments(options, pki);
+        return options.etcd() == null
+                ? start(new StoreStarter(options, arguments), services(options, arguments))
+                : start(null, services(options, arguments));
+    }
+
+    /** Starts only the store, for tools that need it without writers. */
+    static StandaloneCluster startStore(ClusterOptions options, ClusterPki pki) {
+        var store = new StoreStarter(options, new ServiceArguments(options, pki));
+        return start(store, List.of());
+    }
+
+    private static StandaloneCluster start(@Nullable StoreStarter store, List<ServiceStarter> others) {
+        var cluster = new StandaloneCluster();
+        try {
+            var services = new ArrayList<ServiceStarter>();
+            var plane = store == null ? null : store.joining();
+            if (store != null && plane != null) {
+                cluster.join(store, plane);
+            } else if (store != null && store.grows()) {
+                cluster.grow(store);
+            } else if (store != null) {
+                services.addAll(members(store));
+            }
+            services.addAll(others);
+            cluster.startAll(services);
+            return cluster;
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
+    private record ServiceStarter(String name, Callable<ConfigurableApplicationContext> start) {}
+
+    private static List<ServiceStarter> services(ClusterOptions options, ServiceArguments arguments) {
+        var services = new ArrayList<ServiceStarter>();
+        services.add(
+                new ServiceStarter("api-gateway", () -> GatewayApplication.start(arguments.gateway())));
+        services.add(
+                new ServiceStarter(
+                        "controller-service",
+                        () -> ControllerApplication.start(arguments.controllers())));
+        services.add(
+                new ServiceStarter(
+                        "scheduler-service",
+                        () -> SchedulerApplication.start(arguments.scheduler())));
+        var host = new SharedHost();
+        boolean simulated = options.engine() instanceof NodeEngine.Simulated;
+        for (int i = 0; i < options.nodes(); i++) {
+            int index = i;
+            services.add(
+                    new ServiceStarter(
+                            "node-agent " + options.nodeNames().get(i),
+                            () ->
+                                    simulated
+                                            ? AgentApplication.start(arguments.agent(index))
+                                            : AgentApplication.start(
+                                                    host, arguments.agent(index))));
+        }
+        return services;
+    }
+
+    private static List<ServiceStarter> members(StoreStarter store) {
+        return store.members().stream()
+                .map(member -> new ServiceStarter("state-service", () -> store.start(member)))
+                .toList();
+    }
+
+    private void join(StoreStarter store, ControlPlaneConfig plane) {
+        try {
+            store.join(plane, running::push);
+        } catch (IOException | IllegalStateException e) {
+            throw StartupException.of("state-service", e);
+        }
+    }
+
+    /** Client URLs of the store's members that are not on this machine. */
+    List<URI> otherMembers() {
+        return running.stream()
+                .flatMap(each -> each.getBeanProvider(StateNode.class).stream())
+                .map(node -> node.store().status())
+                .flatMap(status ->
+                        status.members().stream()
+                                .filter(each -> each.id() != status.self().id())
+                                .flatMap(each -> each.clientUrls().stream()))
+                .map(URI::create)
+                .toList();
+    }
+
+    private void grow(StoreStarter store) {
+        try {
+            store.grow(running::push);
+        } catch (IllegalStateException e) {
+            throw StartupException.of("state-service", e);
+        }
+    }
+
+    private void startAll(List<ServiceStarter> services) {
+        if (services.isEmpty()) {
+            return;
+        }
+        try (var threads = Executors.newFixedThreadPool(services.size())) {
+            List<Future<ConfigurableApplicationContext>> starting =
+                    services.stream().map(service -> threads.submit(service.start())).toList();
+            StartupException failure = null;
+            for (int i = 0; i < starting.size(); i++) {
+                try {
+                    running.push(starting.get(i).get());
+                } catch (ExecutionException e) {
+                    failure =
+                            failure == null
+                                    ? StartupException.of(services.get(i).name(), e.getCause())
+                                    : failure;
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    throw new StartupException("interrupted while starting", e);
+                }
+            }
+            if (failure != null) {
+                throw failure;
+            }
+        }
+    }
+
+    /** Counts that the certificates of the nodes could not be renewed. */
+    void notRenewed() {
+        for (var service : running) {
+            AgentApplication.notRenewed(service, false);
+            AgentApplication.notRenewed(service, true);
+        }
+    }
+
+    /** How much longer than usual it may take to stop: each node may end its Pods first. */
+    Duration stopTime() {
+        return running.stream()
+                .map(AgentApplication::stopTime)
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    @Override
+    public void close() {
+        while (!running.isEmpty()) {
+            running.pop().close();
+        }
+    }
+}

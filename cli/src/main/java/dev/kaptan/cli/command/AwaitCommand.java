@@ -1,0 +1,67 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.startup.StartupException;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+
+/**
+ * Ends when an API server is ready, and so many of its nodes as asked for. Other containers of a
+ * Compose project start after this one; a Helm release is tested by it.
+ */
+@Command(name = "await", hidden = true)
+public final class AwaitCommand implements Callable<Integer> {
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    @Option(names = "--kubeconfig", required = true)
+    private @Nullable Path kubeconfig;
+
+    @Option(names = "--nodes", defaultValue = "0")
+    private int nodes;
+
+    @Option(names = "--seconds", defaultValue = "300")
+    private int seconds;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (kubeconfig == null) {
+            throw new IllegalArgumentException("--kubeconfig is missing");
+        }
+        var deadline = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+        try (var client = ApiClients.client(kubeconfig)) {
+            while (!ready(client)) {
+                if (System.nanoTime() > deadline) {
+                    throw new StartupException(
+                            "%s is not ready after %d s".formatted(client.getMasterUrl(), seconds),
+                            null);
+                }
+                Thread.sleep(PAUSE);
+            }
+        }
+        return 0;
+    }
+
+    private boolean ready(KubernetesClient client) {
+        try {
+            return client.raw(ApiClients.READY) != null
+                    && (nodes == 0
+                            || client.nodes().list().getItems().stream()
+                                            .filter(Readiness::isNodeReady)
+                                            .count()
+                                    >= nodes);
+        } catch (KubernetesClientException e) {
+            return false;
+        }
+    }
+}

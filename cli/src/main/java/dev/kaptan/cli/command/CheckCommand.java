@@ -1,0 +1,111 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.check.CheckFinding;
+import dev.kaptan.cli.check.CheckInput;
+import dev.kaptan.cli.check.ClusterObjects;
+import dev.kaptan.cli.check.ClusterProbes;
+import dev.kaptan.cli.check.SecurityReport;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.output.TextTable;
+import dev.kaptan.cli.store.EtcdStoreFactory;
+import dev.kaptan.cli.store.StoreEndpointsFile;
+
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+
+/** Compares a running cluster with the checks of the CIS Kubernetes Benchmark. */
+@Command(name = "check", description = "Says whether a cluster is as safe as it should be")
+public final class CheckCommand implements Callable<Integer> {
+
+    enum Subject {
+        SECURITY
+    }
+
+    @Parameters(paramLabel = "security")
+    private Subject subject = Subject.SECURITY;
+
+    @Option(names = "--data-dir", required = true)
+    private Path directory = Path.of("");
+
+    @Option(
+            names = {"-o", "--output"},
+            defaultValue = "table")
+    private StatusCommand.OutputFormat output = StatusCommand.OutputFormat.TABLE;
+
+    @Override
+    public Integer call() throws IOException {
+        var report =
+                switch (subject) {
+                    case SECURITY -> SecurityReport.of(evidence(directory));
+                };
+        System.out.println(
+                switch (output) {
+                    case TABLE -> table(report);
+                    case JSON -> new KubernetesSerialization().asJson(report);
+                });
+        return report.passed() ? 0 : 1;
+    }
+
+    public static CheckInput evidence(Path directory) throws IOException {
+        var endpoints = new StoreEndpointsFile(directory).read();
+        try (var client = ApiClients.client(directory.resolve("kubeconfig"));
+                var store = EtcdStoreFactory.open(endpoints)) {
+            int shift =
+                    URI.create(client.getMasterUrl().toString()).getPort()
+                            - ClusterOptions.DEFAULT_PORT;
+            var answers =
+                    new ClusterProbes(
+                            directory,
+                            client,
+                            store,
+                            endpoints.uris(),
+                            List.of(
+                                    ServiceArguments.CONTROLLERS_PORT + shift,
+                                    ServiceArguments.SCHEDULER_PORT + shift));
+            return new CheckInput(
+                    directory,
+                    Files.getOwner(directory).getName(),
+                    Instant.now(),
+                    answers.all(),
+                    ClusterObjects.read(client));
+        }
+    }
+
+    private static String table(SecurityReport report) {
+        var rows = new ArrayList<List<String>>();
+        rows.add(List.of("CIS", "RESULT", "CHECK"));
+        for (CheckFinding finding : report.findings()) {
+            rows.add(
+                    List.of(
+                            finding.number(),
+                            finding.result().name().toLowerCase(Locale.ROOT),
+                            finding.title()));
+        }
+        var lines = new ArrayList<String>();
+        List<String> table = TextTable.of(rows);
+        lines.add(table.getFirst());
+        for (int i = 0; i < report.findings().size(); i++) {
+            lines.add(table.get(i + 1));
+            String advice = report.findings().get(i).advice();
+            if (!advice.isEmpty()) {
+                lines.add("         -> " + advice);
+            }
+        }
+        return String.join("\n", lines);
+    }
+}

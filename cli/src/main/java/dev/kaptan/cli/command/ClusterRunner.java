@@ -1,0 +1,106 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.api.UiLoginLink;
+import dev.kaptan.cli.cluster.ClusterProcess;
+import dev.kaptan.cli.cluster.ClusterReadiness;
+import dev.kaptan.cli.cluster.ManifestsOption;
+import dev.kaptan.cli.cluster.NodeRemoval;
+import dev.kaptan.cli.cluster.PodNetworkModePublisher;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.datadir.ClusterConfig;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.ConfigFile;
+import dev.kaptan.cli.manifests.ManifestReconciler;
+import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.network.route.PodNetworkMode;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Runs a cluster, and on its first readiness stores its options and reports to the launcher. */
+final class ClusterRunner implements AutoCloseable {
+
+    private final ClusterConfig config;
+    private final ConfigFile configFile;
+    private final @Nullable PodNetworkMode mode;
+    private final ManifestsOption manifests;
+    private final @Nullable ManifestReconciler keeper;
+    private boolean announced;
+
+    ClusterRunner(Path dataDirectory, ClusterConfig config, @Nullable PodNetworkMode mode)
+            throws IOException {
+        var directory = dataDirectory.toAbsolutePath().normalize();
+        this.config = config;
+        this.configFile = new ConfigFile(directory);
+        this.mode = mode;
+        this.manifests = new ManifestsOption(directory);
+        this.keeper = manifests.keeper(config.path(ClusterSetting.MANIFESTS));
+    }
+
+    /** Returns when the process is told to end. */
+    void run(NodeRemoval removal) throws IOException, InterruptedException {
+        if (removal.nodes().isEmpty() || drain(removal)) {
+            removal.removeFromHost();
+            var options = removal.options();
+            new ClusterProcess(options)
+                    .run((pki, readiness) -> {
+                        var removed = announced ? "" : removal.finish(pki);
+                        ready(options, pki, readiness.without(removal.nodes()), removed);
+                    });
+        }
+    }
+
+    /**
+     * Starts the cluster with all its nodes and stops it once the surplus ones are drained. If they
+     * cannot be drained, that cluster keeps running.
+     *
+     * @return whether they were drained
+     */
+    private boolean drain(NodeRemoval removal) throws IOException, InterruptedException {
+        var drained = new AtomicBoolean();
+        var process = new ClusterProcess(removal.before());
+        process.run((pki, readiness) -> {
+            var refusal = announced ? Optional.of("") : removal.drain(pki);
+            if (refusal.isPresent()) {
+                ready(removal.before(), pki, readiness, refusal.get());
+            } else {
+                configFile.write(config);
+                drained.set(true);
+                process.stop();
+            }
+        });
+        return drained.get();
+    }
+
+    /** Called again whenever the services restart within the process, as after a snapshot. */
+    private void ready(ClusterOptions options, ClusterPki pki, ClusterReadiness readiness, String note)
+            throws IOException, InterruptedException {
+        if (keeper != null) {
+            keeper.start();
+        }
+        if (!announced) {
+            announced = true;
+            configFile.write(config.with(ClusterSetting.NODES, options.nodes()));
+            RunCommand.announce(
+                    options,
+                    options.store(pki),
+                    readiness.describe(options)
+                            + PodNetworkModePublisher.tell(pki, mode)
+                            + EngineCommand.notice(options.dataDirectory())
+                            + manifests.describe()
+                            + UiLoginLink.describe(pki.kubeconfig("kubeconfig"))
+                            + note);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (keeper != null) {
+            keeper.close();
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.engine.EngineSelector;
+import dev.kaptan.runtime.embedded.EngineUpdater;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Checks and updates the packages that Kaptan has fetched for a cluster. */
+@Command(
+        name = "engine",
+        description = "Checks and updates the fetched container engine and network tools")
+public final class EngineCommand {
+
+    private static final String NOTHING_FETCHED =
+            "Kaptan has fetched no packages for this cluster: the host's package manager updates"
+                    + " its engine.";
+
+    @Option(names = "--data-dir", scope = ScopeType.INHERIT)
+    private Path dataDirectory = Path.of(".kaptan");
+
+    /** A line for the output of a start, from the last check; empty if all packages are current. */
+    static String notice(Path dataDirectory) throws IOException {
+        var newer = new EngineUpdater(EngineSelector.directory(dataDirectory)).available();
+        return newer.isEmpty()
+                ? ""
+                : "Newer engine packages exist (%s): ./kaptan engine update installs them while containers keep running.%n"
+                        .formatted(String.join(", ", newer));
+    }
+
+    @Command(name = "check", description = "Compares them with the host's package lists, offline")
+    void check() throws IOException {
+        var updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
+        if (!updates.hasPackages()) {
+            System.out.println(NOTHING_FETCHED);
+            return;
+        }
+        boolean known = updates.check();
+        var notice = notice(dataDirectory).strip();
+        if (!notice.isEmpty()) {
+            System.out.println(notice);
+        } else if (known) {
+            System.out.println("The host's package lists have no newer engine packages.");
+        } else {
+            System.out.println(
+                    "The host has no package lists to compare the engine with: ./kaptan engine"
+                            + " update asks the mirror.");
+        }
+    }
+
+    @Command(name = "update", description = "Installs newer packages; containers keep running")
+    void update() throws IOException, InterruptedException {
+        var updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
+        if (!updates.hasPackages()) {
+            System.out.println(NOTHING_FETCHED);
+            return;
+        }
+        var updated = updates.update(step -> System.out.println("  " + step));
+        System.out.println(
+                updated.isEmpty()
+                        ? "The engine is up to date."
+                        : "Updated: " + String.join(", ", updated) + ".");
+    }
+}

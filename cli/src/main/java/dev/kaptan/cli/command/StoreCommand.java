@@ -1,0 +1,74 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.cluster.ClusterProcess;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.config.ServiceCidrAllocator;
+import dev.kaptan.cli.config.StoreMembersFile;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.ConfigFile;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.join.ControlPlaneConfig;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+/** Runs the store of a stopped cluster without anything that writes to it. */
+@Command(
+        name = "store",
+        description = "Runs only the store, until TERM or INT",
+        modelTransformer = ConfigFlags.class)
+public final class StoreCommand implements Callable<Integer> {
+
+    @Option(names = "--data-dir", required = true)
+    private Path dataDirectory = Path.of("");
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var config =
+                ConfigFlags.resolve(
+                        spec,
+                        dataDirectory,
+                        Set.of(
+                                ClusterSetting.PORT,
+                                ClusterSetting.STATE_PORT,
+                                ClusterSetting.MEMORY,
+                                ClusterSetting.LOGGING_FORMAT));
+        ControlPlaneConfig.refuse(dataDirectory, "the store cannot run alone");
+        int members = new StoreMembersFile(dataDirectory).members();
+        var options =
+                new ClusterOptions(
+                        dataDirectory,
+                        config.number(ClusterSetting.PORT),
+                        config.number(ClusterSetting.STATE_PORT),
+                        members,
+                        1,
+                        new NodeEngine.Docker(""),
+                        ServiceCidrAllocator.of(dataDirectory).choose(null),
+                        null);
+        new ClusterProcess(options)
+                .runStore(store -> {
+                    new ConfigFile(dataDirectory).write(config);
+                    RunCommand.announce(
+                            options,
+                            store,
+                            "Only the store runs, at "
+                                    + store.uris().stream()
+                                            .map(URI::toString)
+                                            .collect(Collectors.joining(","))
+                                    + "\n");
+                });
+        return 0;
+    }
+}

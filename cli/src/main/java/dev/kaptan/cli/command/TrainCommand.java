@@ -1,0 +1,84 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.cluster.ClusterProcess;
+import dev.kaptan.cli.cluster.LeftoverServiceRules;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ListenPorts;
+import dev.kaptan.cli.config.ServiceNetwork;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.state.client.StoreWarmup;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Starts a throw-away cluster, or its store alone, uses it a little and stops it, so that the JDK
+ * can record which classes a start needs (JEP 514). It has no container engine, so that it never
+ * touches one.
+ */
+@Command(name = "train", hidden = true)
+public final class TrainCommand implements Callable<Integer> {
+
+    private static final int CALLS = 20;
+
+    /** Of networks for tests (RFC 2544): its rules and routes are in no other cluster's way. */
+    private static final ServiceNetwork SERVICES = ServiceNetwork.from(Ipv4.parse("198.18.0.0"));
+
+    @Option(names = "--store", description = "Only the store")
+    private boolean storeAlone;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var directory = Files.createTempDirectory("kaptan-train");
+        var engine = new NodeEngine.Docker("unix://" + directory + "/no-engine");
+        try {
+            var options =
+                    new ClusterOptions(
+                            directory,
+                            ClusterOptions.DEFAULT_PORT,
+                            ClusterOptions.DEFAULT_STATE_PORT,
+                            1,
+                            1,
+                            engine,
+                            SERVICES,
+                            null);
+            var process =
+                    new ClusterProcess(
+                            ListenPorts.onSparePorts(options, ThreadLocalRandom.current()));
+            if (storeAlone) {
+                process.runStore(store -> {
+                    StoreWarmup.of(store, CALLS);
+                    process.stop();
+                });
+            } else {
+                process.run((pki, readiness) -> {
+                    try (var client = ApiClients.client(pki.kubeconfig("kubeconfig"))) {
+                        exercise(client);
+                    }
+                    process.stop();
+                });
+            }
+            return 0;
+        } finally {
+            new LeftoverServiceRules(directory, SERVICES.ranges()).remove(engine);
+            FileTrees.delete(directory);
+        }
+    }
+
+    private static void exercise(KubernetesClient client) {
+        client.raw("/openapi/v2");
+        client.raw("/apis");
+        client.pods().inAnyNamespace().list();
+        client.apps().deployments().inNamespace("default").list();
+    }
+}

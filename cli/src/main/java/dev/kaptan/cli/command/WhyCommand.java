@@ -1,0 +1,129 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.client.meta.FailureMessage;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+
+/**
+ * Says which rule lets a user do something, or what would have to be granted, and what admission
+ * makes of a write.
+ */
+@Command(name = "why", description = "Says why a user may do something, or may not")
+public final class WhyCommand implements Callable<Integer> {
+
+    /** The body of a question without a manifest. */
+    private static final String NOTHING = "{}";
+
+    private static final Pattern BETWEEN_DOCUMENTS = Pattern.compile("(?m)^---(?=\\s|$)");
+
+    @Option(names = "--data-dir", required = true)
+    private Path dataDirectory = Path.of("");
+
+    @Parameters(index = "0", paramLabel = "USER")
+    private String user = "";
+
+    @Parameters(index = "1", paramLabel = "VERB")
+    private String verb = "";
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "RESOURCE[/NAME] or /PATH")
+    private String object = "";
+
+    @Option(
+            names = {"-f", "--filename"},
+            description = "A manifest to write; - reads it from the standard input")
+    private @Nullable Path manifest;
+
+    @Option(names = {"-n", "--namespace"})
+    private String namespace = "";
+
+    @Option(names = "--group", description = "A group of the user; may be given several times")
+    private List<String> groups = List.of();
+
+    @Option(names = "--subresource")
+    private String subresource = "";
+
+    @Option(
+            names = {"-o", "--output"},
+            description = "json for programs")
+    private String output = "";
+
+    @Override
+    public Integer call() throws IOException {
+        if (object.isEmpty() == (manifest == null)) {
+            throw new IllegalArgumentException(
+                    "say what it is about: RESOURCE, RESOURCE/NAME, /PATH, or -f FILE");
+        }
+        try (var client = ApiClients.client(dataDirectory.resolve("kubeconfig"))) {
+            for (String body : manifest == null ? List.of(NOTHING) : documents(manifest)) {
+                System.out.println(
+                        client.raw("/kaptan/why?" + query(), "POST", body).stripTrailing());
+            }
+            return 0;
+        } catch (KubernetesClientException e) {
+            throw new IllegalArgumentException(FailureMessage.of(e), e);
+        }
+    }
+
+    /** Those of a YAML file, without empty ones. */
+    private static List<String> documents(Path file) throws IOException {
+        String text =
+                file.toString().equals("-")
+                        ? new String(System.in.readAllBytes(), UTF_8)
+                        : Files.readString(file);
+        List<String> documents =
+                BETWEEN_DOCUMENTS
+                        .splitAsStream(text)
+                        .filter(each -> !each.lines().allMatch(WhyCommand::isEmpty))
+                        .toList();
+        if (documents.isEmpty()) {
+            throw new IllegalArgumentException("there is no object in " + file);
+        }
+        return documents;
+    }
+
+    private static boolean isEmpty(String line) {
+        return line.isBlank() || line.strip().startsWith("#");
+    }
+
+    private String query() {
+        var query = new StringBuilder();
+        add(query, "user", user);
+        add(query, "verb", verb);
+        int slash = object.indexOf('/');
+        if (slash == 0) {
+            add(query, "path", object);
+        } else {
+            add(query, "resource", slash < 0 ? object : object.substring(0, slash));
+            add(query, "name", slash < 0 ? "" : object.substring(slash + 1));
+        }
+        add(query, "namespace", namespace);
+        add(query, "subresource", subresource);
+        add(query, "output", output);
+        groups.forEach(group -> add(query, "group", group));
+        return query.toString();
+    }
+
+    private static void add(StringBuilder query, String name, String value) {
+        if (!value.isEmpty()) {
+            query.append(query.isEmpty() ? "" : "&");
+            query.append(name).append('=').append(URLEncoder.encode(value, UTF_8));
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dev.kaptan.cli.config;
+
+import dev.kaptan.cli.datadir.ClusterConfig;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.state.client.StoreEndpoints;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URI;
+import java.util.stream.Stream;
+
+/** Options for an external etcd, named as kube-apiserver names them. */
+public final class EtcdOptions {
+
+    private EtcdOptions() {}
+
+    /** Null without {@code --etcd-servers}: the cluster runs a store of its own. */
+    public static @Nullable StoreEndpoints endpoints(ClusterConfig config) {
+        var servers = config.get(ClusterSetting.ETCD_SERVERS);
+        var ca = config.path(ClusterSetting.ETCD_CAFILE);
+        var certificate = config.path(ClusterSetting.ETCD_CERTFILE);
+        var key = config.path(ClusterSetting.ETCD_KEYFILE);
+        if (servers == null) {
+            if (ca != null || certificate != null || key != null) {
+                throw new IllegalArgumentException(
+                        "--etcd-cafile, --etcd-certfile and --etcd-keyfile need --etcd-servers");
+            }
+            return null;
+        }
+        return StoreEndpoints.of(
+                Stream.of(servers.split(",")).map(URI::create).toList(), ca, certificate, key);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.kaptan.cli.config;
+
+import dev.kaptan.cli.datadir.ClusterConfig;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.ConfigFile;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.startup.StartupException;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** One of several clusters whose data directories lie side by side as {@code .kaptan-NAME}. */
+record NamedCluster(Path dataDirectory) {
+
+    private static final String PREFIX = ".kaptan-";
+    private static final int STEP = 100;
+    private static final int MAX_OFFSET = 3000;
+
+    /**
+     * Records the name. A new cluster also gets ports that are free and that no other cluster has stored.
+     * @param flags ports among them are used as they are
+     * @throws StartupException if no ports are free
+     */
+    void prepare(String name, Map<ClusterSetting, String> flags) throws IOException {
+        Files.writeString(dataDirectory.resolve("name"), name + "\n");
+        var file = new ConfigFile(dataDirectory);
+        var stored = file.read();
+        if (stored.isSet(ClusterSetting.PORT)) {
+            return;
+        }
+        var ports = new HashMap<>(flags);
+        ports.keySet().retainAll(Set.of(ClusterSetting.PORT, ClusterSetting.STATE_PORT));
+        // Held until the choice is stored, so that two starts choose different ports.
+        var lock = dataDirectory.resolveSibling(PREFIX + "ports.lock");
+        try (var channel =
+                        FileChannel.open(
+                                lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var held = channel.lock()) {
+            file.write(withFreePorts(stored).with(ports));
+        }
+    }
+
+    private ClusterConfig withFreePorts(ClusterConfig config) throws IOException {
+        var reserved = reservedPorts();
+        for (int offset = STEP; offset <= MAX_OFFSET; offset += STEP) {
+            int port = ClusterOptions.DEFAULT_PORT + offset;
+            int statePort = ClusterOptions.DEFAULT_STATE_PORT + offset;
+            var options =
+                    new ClusterOptions(
+                            dataDirectory,
+                            port,
+                            statePort,
+                            1,
+                            1,
+                            new NodeEngine.Simulated(),
+                            ServiceNetwork.USUAL,
+                            null);
+            if (!reserved.contains(port)
+                    && !reserved.contains(statePort)
+                    && ListenPorts.areFree(options)) {
+                return config.with(ClusterSetting.PORT, port).with(ClusterSetting.STATE_PORT, statePort);
+            }
+        }
+        throw new StartupException(
+                "no ports are free for another cluster: remove one with ./kaptan reset", null);
+    }
+
+    private Set<Integer> reservedPorts() throws IOException {
+        var ports = new HashSet<Integer>();
+        for (var name : DataDirectoryLayout.children(dataDirectory.resolveSibling(""))) {
+            if (name.startsWith(PREFIX)) {
+                ports.addAll(portsOf(dataDirectory.resolveSibling(name)));
+            }
+        }
+        return ports;
+    }
+
+    /** Another user's or a damaged directory must not stop this cluster. */
+    private static List<Integer> portsOf(Path directory) {
+        try {
+            var config = new ConfigFile(directory).readAnyFormat();
+            return List.of(config.number(ClusterSetting.PORT), config.number(ClusterSetting.STATE_PORT));
+        } catch (IOException | IllegalArgumentException unreadable) {
+            return List.of();
+        }
+    }
+}

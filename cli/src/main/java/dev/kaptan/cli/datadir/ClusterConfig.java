@@ -1,0 +1,80 @@
+package dev.kaptan.cli.datadir;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The options of a cluster.
+ *
+ * @param values of the settings that are set; all others have their default
+ */
+public record ClusterConfig(Map<ClusterSetting, String> values) {
+
+    /** As a flag's value, resets the setting to its default. */
+    public static final String NONE = "none";
+
+    public static final ClusterConfig DEFAULTS = new ClusterConfig(Map.of());
+
+    private static final Set<ClusterSetting> ETCD_FILES =
+            Set.of(ClusterSetting.ETCD_CAFILE, ClusterSetting.ETCD_CERTFILE, ClusterSetting.ETCD_KEYFILE);
+
+    public ClusterConfig {
+        values = Map.copyOf(values);
+    }
+
+    /**
+     * Returns this configuration with flags applied. The TLS files of an etcd belong to its URLs,
+     * so new URLs drop the stored files.
+     *
+     * @throws IllegalArgumentException if a value has the wrong form
+     */
+    public ClusterConfig with(Map<ClusterSetting, String> flags) {
+        return with(flags, Path.of(""));
+    }
+
+    public ClusterConfig with(ClusterSetting setting, Object value) {
+        return with(Map.of(setting, value.toString()));
+    }
+
+    ClusterConfig with(Map<ClusterSetting, String> flags, Path base) {
+        var merged = new HashMap<>(values);
+        var servers = flags.get(ClusterSetting.ETCD_SERVERS);
+        if (servers != null && !servers.equals(get(ClusterSetting.ETCD_SERVERS))) {
+            merged.keySet().removeAll(ETCD_FILES);
+        }
+        flags.forEach((setting, value) -> {
+            if (value.equals(NONE)) {
+                merged.remove(setting);
+            } else {
+                merged.put(setting, setting.normalize(value, base));
+            }
+        });
+        return new ClusterConfig(merged);
+    }
+
+    public boolean isSet(ClusterSetting setting) {
+        return values.containsKey(setting);
+    }
+
+    /** The value or the default; null if there is neither. */
+    public @Nullable String get(ClusterSetting setting) {
+        var value = values.get(setting);
+        return value == null ? setting.defaultValue() : value;
+    }
+
+    /** The value of a port or a count. */
+    public int number(ClusterSetting setting) {
+        return Integer.parseInt(Objects.requireNonNull(get(setting)));
+    }
+
+    /** The absolute path of a file or folder; null if it is not set. */
+    public @Nullable Path path(ClusterSetting setting) {
+        var value = get(setting);
+        return value == null ? null : Path.of(value);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.kaptan.cli.datadir;
+
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The file {@code config.yaml} of a data directory, which users may read and edit. */
+public record ConfigFile(Path dataDirectory) {
+
+    static final String NAME = "config.yaml";
+
+    static final String HEADER = "# Options of this Kaptan cluster.";
+
+    private Path path() {
+        return dataDirectory.resolve(NAME);
+    }
+
+    /**
+     * Returns the stored options, or the defaults if there is no file. Relative paths in it start
+     * at the data directory.
+     *
+     * @throws IllegalArgumentException naming the file, if it is not a map of known options
+     */
+    public ClusterConfig read() throws IOException {
+        if (!Files.exists(path())) {
+            return ClusterConfig.DEFAULTS;
+        }
+        try {
+            var document =
+                    new Load(LoadSettings.builder().build())
+                            .loadFromString(Files.readString(path()));
+            return ClusterConfig.DEFAULTS.with(settings(document), dataDirectory);
+        } catch (YamlEngineException | IllegalArgumentException e) {
+            var reason = String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " ");
+            throw new IllegalArgumentException(path() + " is invalid: " + reason, e);
+        }
+    }
+
+    /** As {@link #read}, also for a directory of an earlier build, which is not changed. */
+    public ClusterConfig readAnyFormat() throws IOException {
+        return DataDirectoryMarker.isMarked(dataDirectory)
+                ? read()
+                : new LegacyDataDirectory(dataDirectory).config();
+    }
+
+    private static Map<ClusterSetting, String> settings(@Nullable Object document) {
+        var settings = new EnumMap<ClusterSetting, String>(ClusterSetting.class);
+        if (document instanceof Map<?, ?> entries) {
+            entries.forEach((key, value) -> {
+                if (value instanceof Map || value instanceof List) {
+                    throw new IllegalArgumentException(key + " must be a single value");
+                }
+                settings.put(setting(key), Objects.toString(value, ClusterConfig.NONE));
+            });
+        } else if (document != null) {
+            throw new IllegalArgumentException("expected lines such as 'nodes: 3'");
+        }
+        return settings;
+    }
+
+    private static ClusterSetting setting(Object key) {
+        return Arrays.stream(ClusterSetting.values())
+                .filter(each -> each.key().equals(key))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unknown option '" + key + "'"));
+    }
+
+    /**
+     * Replaces the file atomically. Unchanged options leave it, and a user's comments, as it is.
+     */
+    public void write(ClusterConfig config) throws IOException {
+        var text = render(config);
+        if (Files.exists(path()) && render(read()).equals(text)) {
+            return;
+        }
+        var scratch = dataDirectory.resolve(NAME + DataDirectoryLayout.SCRATCH);
+        DataDirectoryMarker.writeSynced(scratch, text);
+        Files.move(scratch, path(), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** So that numbers and booleans are written without quotes. */
+    private static Object typed(String value) {
+        if (value.matches("true|false")) {
+            return Boolean.valueOf(value);
+        }
+        return value.matches("\\d{1,9}") ? Integer.valueOf(value) : value;
+    }
+
+    private static String render(ClusterConfig config) {
+        var yaml =
+                new Dump(
+                        DumpSettings.builder()
+                                .setDefaultFlowStyle(FlowStyle.BLOCK)
+                                .setSplitLines(false)
+                                .build());
+        var text =
+                new StringBuilder(HEADER + " Each start reads them, and its flags update them.\n");
+        for (var setting : ClusterSetting.values()) {
+            var value = config.get(setting);
+            text.append("\n# ").append(setting.description()).append(".\n");
+            if (value == null) {
+                text.append("#").append(setting.key()).append(":\n");
+            } else {
+                text.append(yaml.dumpToString(Map.of(setting.key(), typed(value))));
+            }
+        }
+        return text.toString();
+    }
+}

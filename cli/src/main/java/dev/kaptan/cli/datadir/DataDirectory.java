@@ -1,0 +1,68 @@
+package dev.kaptan.cli.datadir;
+
+import dev.kaptan.cli.startup.StartupException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** A cluster's data directory, held by at most one process at a time. */
+public final class DataDirectory implements AutoCloseable {
+
+    private final Path path;
+    private final FileChannel channel;
+
+    private DataDirectory(Path path, FileChannel channel) {
+        this.path = path;
+        this.channel = channel;
+    }
+
+    /**
+     * @throws StartupException if it cannot be written or another process holds it
+     * @throws IllegalArgumentException if it is not Kaptan's, see {@link DataDirectoryMarker#claim}
+     */
+    public static DataDirectory open(Path path) {
+        try {
+            DataDirectoryMarker.claim(path);
+            var channel =
+                    FileChannel.open(
+                            path.resolve("lock"),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.WRITE);
+            if (tryLock(channel) == null) {
+                channel.close();
+                throw new StartupException(
+                        "another kaptan runs on "
+                                + path
+                                + ": stop it first, or choose another"
+                                + " --data-dir",
+                        null);
+            }
+            return new DataDirectory(path, channel);
+        } catch (IOException e) {
+            throw new StartupException(DataDirectoryMarker.unwritable(path, e), e);
+        }
+    }
+
+    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock();
+        } catch (OverlappingFileLockException e) {
+            return null;
+        }
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}

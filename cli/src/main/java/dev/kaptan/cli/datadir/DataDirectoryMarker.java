@@ -1,0 +1,114 @@
+package dev.kaptan.cli.datadir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/**
+ * The marker file that makes a directory a data directory, and holds the version of its layout. No
+ * command writes to or deletes from a directory without it (docs/adr/0046).
+ */
+public final class DataDirectoryMarker {
+
+    static final String MARKER = "kaptan-format";
+
+    private static final int VERSION = 1;
+
+    private DataDirectoryMarker() {}
+
+    /**
+     * Makes sure that the directory is Kaptan's and private to its owner. Creates a missing one,
+     * marks an empty one and migrates one of an earlier build.
+     *
+     * @throws IllegalArgumentException if it holds other files or has a newer format; nothing in it
+     *     is changed then
+     * @throws IOException if it cannot be written
+     */
+    public static void claim(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        if (!isMarked(directory)) {
+            var legacy = new LegacyDataDirectory(directory);
+            if (legacy.isRecognized()) {
+                legacy.migrate();
+            } else {
+                requireUnused(directory);
+                mark(directory);
+            }
+        }
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        }
+    }
+
+    /**
+     * As {@link #claim}, for commands that never create a data directory.
+     *
+     * @return false if the directory is missing or empty
+     */
+    public static boolean claimExisting(Path directory) throws IOException {
+        if (!isMarked(directory) && !new LegacyDataDirectory(directory).isRecognized()) {
+            requireUnused(directory);
+            return false;
+        }
+        claim(directory);
+        return true;
+    }
+
+    /** As {@link #requireSupported}, and returns whether the directory has the marker. */
+    static boolean isMarked(Path directory) throws IOException {
+        requireSupported(directory);
+        return Files.exists(directory.resolve(MARKER));
+    }
+
+    /**
+     * Checks the format of a marked directory, and changes nothing.
+     *
+     * @throws IllegalArgumentException if this build does not support it
+     */
+    public static void requireSupported(Path directory) throws IOException {
+        var marker = directory.resolve(MARKER);
+        var version = Files.exists(marker) ? Files.readString(marker).strip() : "";
+        // A crash while the first marker is written can leave it empty.
+        if (!version.isEmpty() && !version.equals(Integer.toString(VERSION))) {
+            throw new IllegalArgumentException(
+                    ("the data directory %s has format %s, and this build supports format %d: use"
+                         + " the newer Kaptan that wrote it, or choose another --data-dir")
+                            .formatted(directory, version.lines().findFirst().orElse(""), VERSION));
+        }
+    }
+
+    /** The message for users about a data directory that cannot be written. */
+    public static String unwritable(Path directory, IOException cause) {
+        return "the data directory %s cannot be written (%s): make it writable, or choose another --data-dir"
+                .formatted(directory, cause.getMessage());
+    }
+
+    private static void requireUnused(Path directory) throws IOException {
+        var others =
+                DataDirectoryLayout.children(directory).stream()
+                        .filter(name -> !DataDirectoryLayout.ALLOWED_BEFORE_FIRST_START.contains(name))
+                        .toList();
+        if (!others.isEmpty()) {
+            throw new IllegalArgumentException(
+                    ("%s is not a Kaptan data directory and is not empty (it holds %s), so nothing"
+                                    + " in it was changed: choose a new or empty --data-dir")
+                            .formatted(directory, others.getFirst()));
+        }
+    }
+
+    static void mark(Path directory) throws IOException {
+        writeSynced(directory.resolve(MARKER), VERSION + "\n");
+    }
+
+    static void writeSynced(Path file, String text) throws IOException {
+        Files.writeString(
+                file,
+                text,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.SYNC);
+    }
+}

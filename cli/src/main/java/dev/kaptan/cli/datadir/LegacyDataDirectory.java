@@ -1,0 +1,161 @@
+package dev.kaptan.cli.datadir;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * A data directory of a build from before the marker file. Those builds accepted any directory, so
+ * one may hold a user's files under names that Kaptan now owns.
+ */
+record LegacyDataDirectory(Path directory) {
+
+    /** Beside {@code lock}, any of these shows that a cluster was started, joined or restored. */
+    private static final List<String> SIGNATURES =
+            List.of("service-cidr", "state-members", "joined", "pki/clients/kubeconfig.crt");
+
+    /** What a build, or a start that failed early, left behind. */
+    private static final Set<String> LEFTOVERS =
+            Set.of(
+                    "engine",
+                    "lock",
+                    "logs",
+                    "manifests",
+                    "name",
+                    "ports",
+                    "run",
+                    "service-cidr",
+                    "simulated");
+
+    /** The names that those builds created in each folder. */
+    private static final Map<String, String> CONTENT =
+            Map.of(
+                    "logs",
+                    "(kaptan|stdout|build|train|audit(-\\d.*)?)\\.log(\\.\\d)?",
+                    "run",
+                    "kaptan\\.pid|progress|paused|(ready|store|manifests)(\\.new)?");
+
+    /** A folder of these names is Kaptan's if it is empty or has one of the given entries. */
+    private static final Map<String, List<String>> EVIDENCE =
+            Map.of(
+                    "engine", List.of("config.toml", "cluster-cidr", "named"),
+                    "pki", List.of("ca.crt"),
+                    "state", List.of("lock", "cluster-token"));
+
+    boolean isRecognized() throws IOException {
+        if (has("lock") && SIGNATURES.stream().anyMatch(this::has)) {
+            return true;
+        }
+        var names = new HashSet<>(DataDirectoryLayout.children(directory));
+        names.removeAll(DataDirectoryLayout.ALLOWED_BEFORE_FIRST_START);
+        return names.contains("logs")
+                && LEFTOVERS.containsAll(names)
+                && !Files.isDirectory(directory.resolve("manifests"))
+                && unknownIn("run").isEmpty()
+                && conflicts().isEmpty();
+    }
+
+    /**
+     * Stores the options that the directory's files show, and marks it.
+     *
+     * @throws IllegalArgumentException if a later reset would delete a file of the user's
+     */
+    void migrate() throws IOException {
+        var conflicts = conflicts();
+        if (!conflicts.isEmpty()) {
+            throw new IllegalArgumentException(
+                    ("%s holds a cluster of an earlier build, and also %s, which Kaptan did not"
+                                    + " create: move that out of the directory, then try again")
+                            .formatted(directory, String.join(", ", conflicts)));
+        }
+        new ConfigFile(directory).write(config());
+        DataDirectoryMarker.mark(directory);
+        for (var replaced : List.of("ports", "manifests", "cluster-id")) {
+            if (has(replaced)) {
+                Files.delete(directory.resolve(replaced));
+            }
+        }
+    }
+
+    private List<String> conflicts() throws IOException {
+        var conflicts = new ArrayList<>(unknownIn("logs"));
+        if (has(ConfigFile.NAME) && !text(ConfigFile.NAME).startsWith(ConfigFile.HEADER)) {
+            conflicts.add(ConfigFile.NAME);
+        }
+        for (var folder : EVIDENCE.entrySet()) {
+            var names = DataDirectoryLayout.children(directory.resolve(folder.getKey()));
+            if (!names.isEmpty() && Collections.disjoint(names, folder.getValue())) {
+                conflicts.add(folder.getKey());
+            }
+        }
+        for (var name : DataDirectoryLayout.children(directory.resolve("snapshots"))) {
+            if (!name.startsWith(".") && !has("snapshots/" + name + "/state")) {
+                conflicts.add("snapshots/" + name);
+            }
+        }
+        for (var name : DataDirectoryLayout.children(directory.resolve("nodes"))) {
+            if (!has("kubelet-" + name + ".conf")
+                    && !text("joined").contains("node=" + name + "\n")) {
+                conflicts.add("nodes/" + name);
+            }
+        }
+        return conflicts;
+    }
+
+    private List<String> unknownIn(String folder) throws IOException {
+        var known = Pattern.compile(Objects.requireNonNull(CONTENT.get(folder)));
+        return DataDirectoryLayout.children(directory.resolve(folder)).stream()
+                .filter(name -> !known.matcher(name).matches())
+                .map(name -> folder + "/" + name)
+                .toList();
+    }
+
+    /** Later sources override earlier ones. The engine keeps its own record. */
+    ClusterConfig config() throws IOException {
+        var flags = new EnumMap<ClusterSetting, String>(ClusterSetting.class);
+        find(flags, ClusterSetting.PORT, "kubeconfig", "server: https://127\\.0\\.0\\.1:(\\d+)");
+        find(flags, ClusterSetting.STATE_MEMBERS, "state-members", "^(\\d)");
+        find(flags, ClusterSetting.MANIFESTS, "manifests", "^(/.*)");
+        // The directory may have been moved since. kubeadm uses the same file name, but no state/.
+        if (text("run/store").contains("/pki/apiserver-etcd-client.crt") && has("state/lock")) {
+            find(flags, ClusterSetting.STATE_PORT, "run/store", "^endpoints=https://[^:]+:(\\d+)");
+        } else {
+            find(flags, ClusterSetting.ETCD_SERVERS, "run/store", "^endpoints=(.+)");
+            find(flags, ClusterSetting.ETCD_CAFILE, "run/store", "^ca=(.+)");
+            find(flags, ClusterSetting.ETCD_CERTFILE, "run/store", "^certificate=(.+)");
+            find(flags, ClusterSetting.ETCD_KEYFILE, "run/store", "^key=(.+)");
+        }
+        find(flags, ClusterSetting.PORT, "ports", "^(\\d+) ");
+        find(flags, ClusterSetting.STATE_PORT, "ports", " (\\d+)$");
+        flags.put(ClusterSetting.NODES, Integer.toString(Math.max(1, new DataDirectoryLayout(directory).nodes())));
+        return ClusterConfig.DEFAULTS.with(flags);
+    }
+
+    private void find(Map<ClusterSetting, String> flags, ClusterSetting setting, String file, String pattern)
+            throws IOException {
+        var found = Pattern.compile(pattern, Pattern.MULTILINE).matcher(text(file));
+        if (found.find()) {
+            flags.put(setting, found.group(1));
+        }
+    }
+
+    private boolean has(String file) {
+        return Files.isRegularFile(directory.resolve(file));
+    }
+
+    private String text(String file) throws IOException {
+        return has(file)
+                ? new String(Files.readAllBytes(directory.resolve(file)), StandardCharsets.UTF_8)
+                : "";
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Drains a node through the API as kubectl drain does. It never deletes a Pod that nothing would
+ * re-create.
+ */
+@NullMarked
+package dev.kaptan.cli.drain;
+
+import org.jspecify.annotations.NullMarked;

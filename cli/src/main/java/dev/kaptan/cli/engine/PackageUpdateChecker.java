@@ -1,0 +1,90 @@
+package dev.kaptan.cli.engine;
+
+import dev.kaptan.cli.startup.StartupProgress;
+import dev.kaptan.runtime.embedded.EngineUpdater;
+import dev.kaptan.runtime.embedded.NetworkTools;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Fetches missing network tools, and checks in the background whether newer packages exist. */
+public final class PackageUpdateChecker implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PackageUpdateChecker.class);
+
+    private static final Duration RETRY = Duration.ofMinutes(1);
+    private static final Duration CHECK = Duration.ofHours(1);
+
+    private final NodeEngine engine;
+    private final NetworkTools tools;
+    private final EngineUpdater updates;
+    private final Thread thread = Thread.ofVirtual().name("package-upkeep").unstarted(this::run);
+
+    private PackageUpdateChecker(Path dataDirectory, NodeEngine engine) {
+        this.engine = engine;
+        this.tools = new NetworkTools(EngineSelector.tools(dataDirectory));
+        this.updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
+    }
+
+    /**
+     * Waits for the first attempt to fetch the tools, so that the first Pods have their Services.
+     */
+    public static PackageUpdateChecker start(Path dataDirectory, NodeEngine engine)
+            throws IOException, InterruptedException {
+        var upkeep = new PackageUpdateChecker(dataDirectory, engine);
+        if (upkeep.tools.failure() == null && upkeep.needsTools()) {
+            upkeep.tools.fetch(new StartupProgress(dataDirectory)::tell);
+        }
+        upkeep.thread.start();
+        return upkeep;
+    }
+
+    /** Only if the Pods run on this host. */
+    private boolean needsTools() {
+        return switch (engine) {
+            case NodeEngine.Simulated _ -> false;
+            case NodeEngine.Embedded _ -> tools.needsFetch();
+            case NodeEngine.Docker docker -> docker.isLocal() && tools.needsFetch();
+        };
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                Thread.sleep(sync());
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the time until the next sync. */
+    private Duration sync() throws InterruptedException {
+        try {
+            if (needsTools()) {
+                tools.fetch(LOG::debug);
+            }
+            if (updates.isCheckDue()) {
+                updates.check();
+            }
+        } catch (IOException e) {
+            LOG.debug("the fetched packages were not checked", e);
+        }
+        boolean mayNeedTools = engine instanceof NodeEngine.Docker docker && !docker.isLocal();
+        return mayNeedTools || needsTools() ? RETRY : CHECK;
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

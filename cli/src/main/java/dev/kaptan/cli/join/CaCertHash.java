@@ -1,0 +1,52 @@
+package dev.kaptan.cli.join;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+/**
+ * The hash of a CA's public key, which kubeadm calls {@code discovery-token-ca-cert-hash}: SHA-256
+ * of its SubjectPublicKeyInfo (RFC 7469, section 2.4).
+ *
+ * @param text {@code sha256:} and 64 hexadecimal digits
+ */
+public record CaCertHash(String text) {
+
+    private static final Pattern FORM = Pattern.compile("sha256:[0-9a-f]{64}");
+
+    public CaCertHash {
+        if (!FORM.matcher(text).matches()) {
+            throw new IllegalArgumentException(
+                    "--discovery-token-ca-cert-hash must be sha256: and 64 digits, as ./kaptan"
+                            + " token create prints it, not '"
+                            + text
+                            + "'");
+        }
+    }
+
+    /**
+     * @param pem a certificate
+     * @throws IllegalArgumentException where it is none
+     */
+    public static CaCertHash of(String pem) {
+        try {
+            var certificate = certificate(pem);
+            var digest =
+                    MessageDigest.getInstance("SHA-256")
+                            .digest(certificate.getPublicKey().getEncoded());
+            return new CaCertHash("sha256:" + HexFormat.of().formatHex(digest));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException("this is no certificate", e);
+        }
+    }
+
+    private static X509Certificate certificate(String pem) throws GeneralSecurityException {
+        var bytes = new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
+        return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(bytes);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.kaptan.cli.join;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Properties;
+
+/**
+ * What a machine knows of the cluster that it joined; the file {@code joined} of its data
+ * directory.
+ *
+ * @param server URL of the API server
+ * @param node name of the machine's node
+ * @param address where the API server reaches the node
+ * @param podRange of all Pods of the cluster
+ * @param serviceRange of the Services' own addresses
+ */
+public record JoinedNodeConfig(
+        String server, String node, String address, String podRange, String serviceRange) {
+
+    private static final String FILE = "joined";
+
+    /** Null where the machine has not joined by this directory. */
+    public static @Nullable JoinedNodeConfig read(Path dataDirectory) {
+        var file = dataDirectory.resolve(FILE);
+        if (!Files.exists(file)) {
+            return null;
+        }
+        var values = new Properties();
+        try {
+            values.load(new StringReader(Files.readString(file)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(file + " cannot be read", e);
+        }
+        return new JoinedNodeConfig(
+                value(values, file, "server"),
+                value(values, file, "node"),
+                value(values, file, "address"),
+                value(values, file, "pods"),
+                value(values, file, "services"));
+    }
+
+    private static String value(Properties values, Path file, String key) {
+        var value = values.getProperty(key);
+        if (value == null) {
+            throw new IllegalArgumentException(
+                    file + " has no line for '" + key + "': join again after ./kaptan reset");
+        }
+        return value;
+    }
+
+    /** The file appears whole. */
+    void write(Path dataDirectory) throws IOException {
+        var scratch = dataDirectory.resolve(FILE + ".new");
+        Files.writeString(
+                scratch,
+                "server=%s\nnode=%s\naddress=%s\npods=%s\nservices=%s\n"
+                        .formatted(server, node, address, podRange, serviceRange));
+        Files.move(scratch, dataDirectory.resolve(FILE), StandardCopyOption.REPLACE_EXISTING);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.kaptan.cli.manifests;
+
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The manifests below a folder; hidden files and those of other types are left out. */
+record ManifestDirectory(Path root) {
+
+    private static final Pattern TYPES = Pattern.compile(".+\\.(yaml|yml|json)");
+
+    /** Tells whether a file has been written since. */
+    record FileVersion(FileTime modified, long size) {}
+
+    /**
+     * The files by their paths below the folder, in the order in which they are applied.
+     *
+     * @throws IOException if the folder is not there or cannot be read
+     */
+    SortedMap<String, FileVersion> files() throws IOException {
+        var files = new TreeMap<String, FileVersion>();
+        var visitor =
+                new SimpleFileVisitor<Path>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes now) {
+                        return isHidden(path)
+                                ? FileVisitResult.SKIP_SUBTREE
+                                : FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFile(Path path, BasicFileAttributes now) {
+                        var name = root.relativize(path).toString();
+                        if (now.isRegularFile()
+                                && !isHidden(path)
+                                && TYPES.matcher(name).matches()) {
+                            files.put(name, new FileVersion(now.lastModifiedTime(), now.size()));
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
+                };
+        Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
+        return files;
+    }
+
+    /** Such as {@code .git}, which may hold thousands of files. */
+    private boolean isHidden(Path path) {
+        return ("/" + root.relativize(path)).contains("/.");
+    }
+
+    String text(String name) throws IOException {
+        return Files.readString(root.resolve(name));
+    }
+}

@@ -1,0 +1,113 @@
+package dev.kaptan.cli.members;
+
+import dev.kaptan.etcd.api.ClusterGrpc;
+import dev.kaptan.etcd.api.MemberAddRequest;
+import dev.kaptan.etcd.api.MemberListRequest;
+import dev.kaptan.etcd.api.MemberRemoveRequest;
+import dev.kaptan.state.client.StoreClient;
+import dev.kaptan.state.client.StoreEndpoints;
+
+import io.grpc.StatusRuntimeException;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** A client of the members of a store for changes of its membership. */
+public final class StoreMembershipClient implements AutoCloseable {
+
+    private static final long SECONDS = 15;
+
+    private final StoreClient store;
+
+    /**
+     * A member.
+     *
+     * @param name empty until it has started for the first time
+     */
+    public record Member(long id, String name, String peerUrl, List<URI> clientUrls) {
+
+        public Member {
+            clientUrls = List.copyOf(clientUrls);
+        }
+
+        public boolean hasStarted() {
+            return !name.isEmpty();
+        }
+
+        private static Member of(dev.kaptan.etcd.api.Member member) {
+            return new Member(
+                    member.getID(),
+                    member.getName(),
+                    member.getPeerURLs(0),
+                    member.getClientURLsList().stream().map(URI::create).toList());
+        }
+    }
+
+    /**
+     * Opens no connection yet.
+     *
+     * @param endpoints with TLS and a certificate of ours; members that do not answer are passed
+     *     over
+     * @throws IOException naming a PEM file that cannot be used
+     */
+    public StoreMembershipClient(StoreEndpoints endpoints) throws IOException {
+        var tls = endpoints.tls();
+        if (tls == null || tls.identity() == null) {
+            throw new IllegalArgumentException("members of a store are changed over TLS alone");
+        }
+        store = StoreClient.of(endpoints);
+    }
+
+    /**
+     * All members, as a majority of them knows.
+     * @throws MembershipRequestException with what each endpoint said
+     */
+    public List<Member> list() {
+        var request = MemberListRequest.newBuilder().setLinearizable(true).build();
+        return call(stub -> stub.memberList(request)).getMembersList().stream()
+                .map(Member::of)
+                .toList();
+    }
+
+    /**
+     * Announces a member, which has no vote before it has caught up.
+     * @throws MembershipRequestException with what each endpoint said
+     */
+    public void add(String peerUrl) {
+        var request = MemberAddRequest.newBuilder().addPeerURLs(peerUrl).build();
+        call(stub -> stub.memberAdd(request));
+    }
+
+    /**
+     * Removes a member for ever.
+     * @throws MembershipRequestException with what each endpoint said
+     */
+    public void remove(long id) {
+        var request = MemberRemoveRequest.newBuilder().setID(id).build();
+        call(stub -> stub.memberRemove(request));
+    }
+
+    private <T> T call(Function<ClusterGrpc.ClusterBlockingStub, T> call) {
+        var reasons = new ArrayList<String>();
+        for (var uri : store.uris()) {
+            try {
+                return call.apply(
+                        ClusterGrpc.newBlockingStub(store.to(uri))
+                                .withDeadlineAfter(SECONDS, TimeUnit.SECONDS));
+            } catch (StatusRuntimeException e) {
+                var text = e.getStatus().getDescription();
+                reasons.add(uri + ": " + (text == null ? e.getStatus().getCode() : text));
+            }
+        }
+        throw new MembershipRequestException(String.join("; ", reasons));
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,125 @@
+package dev.kaptan.cli.pki;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The certificates to create and their names.
+ *
+ * @param server URL in the administrator's kubeconfig
+ * @param internalServer URL in the kubeconfigs of the services
+ * @param hosts names and addresses of the servers
+ * @param serviceAddress first address of the service range, where Pods find the API
+ * @param nodes the nodes with an agent on this machine
+ */
+public record CertificateSubjects(
+        String server,
+        String internalServer,
+        List<String> hosts,
+        String serviceAddress,
+        List<Node> nodes) {
+
+    /** The kubeconfig of the hosts' networks, which read Pods of all nodes. */
+    public static final String NETWORK = "network.conf";
+
+    static final CertificateProfile KUBELET_CLIENT =
+            CertificateProfile.apiServerAsClient("kube-apiserver-kubelet-client");
+    static final CertificateProfile FRONT_PROXY_CLIENT =
+            CertificateProfile.apiServerAsClient("front-proxy-client");
+    static final CertificateProfile ETCD_CLIENT =
+            CertificateProfile.client("kube-apiserver-etcd-client");
+
+    public CertificateSubjects {
+        hosts = List.copyOf(hosts);
+        nodes = List.copyOf(nodes);
+    }
+
+    /**
+     * @param addresses of its own, beside those of all servers
+     */
+    public record Node(String name, List<String> addresses) {
+        public Node {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    /** A user of the API with a kubeconfig of its own. */
+    record Client(String file, String server, CertificateProfile profile) {}
+
+    List<Client> clients() {
+        var all = new ArrayList<Client>();
+        all.add(
+                new Client(
+                        "kubeconfig",
+                        server,
+                        CertificateProfile.client("kubernetes-admin", "system:masters")));
+        all.add(
+                new Client(
+                        "scheduler.conf",
+                        internalServer,
+                        CertificateProfile.client("system:kube-scheduler")));
+        all.add(
+                new Client(
+                        "controller-manager.conf",
+                        internalServer,
+                        CertificateProfile.client("system:kube-controller-manager")));
+        all.add(
+                new Client(
+                        NETWORK,
+                        internalServer,
+                        CertificateProfile.client("system:kaptan-network")));
+        for (var node : nodes) {
+            all.add(
+                    new Client(
+                            "kubelet-" + node.name() + ".conf",
+                            internalServer,
+                            CertificateProfile.client(
+                                    "system:node:" + node.name(), "system:nodes")));
+        }
+        return all;
+    }
+
+    CertificateProfile apiServer() {
+        var names =
+                new ArrayList<>(
+                        List.of(
+                                "kubernetes",
+                                "kubernetes.default",
+                                "kubernetes.default.svc",
+                                "kubernetes.default.svc.cluster.local"));
+        names.addAll(SubjectAltNames.names(hosts));
+        var addresses = new ArrayList<>(SubjectAltNames.addresses(hosts));
+        addresses.add(serviceAddress);
+        return CertificateProfile.server("kube-apiserver", names, addresses);
+    }
+
+    CertificateProfile etcdServer() {
+        return CertificateProfile.server("kube-etcd", SubjectAltNames.names(hosts), SubjectAltNames.addresses(hosts));
+    }
+
+    /** Members of the store connect to each other in both directions. */
+    CertificateProfile etcdPeer() {
+        return new CertificateProfile(
+                "kube-etcd-peer",
+                List.of(),
+                SubjectAltNames.names(hosts),
+                SubjectAltNames.addresses(hosts),
+                Set.of(CertificateProfile.Usage.SERVER, CertificateProfile.Usage.CLIENT),
+                CertificateProfile.KeyType.EC);
+    }
+
+    CertificateProfile kubeletServer(Node node) {
+        var names = new ArrayList<>(SubjectAltNames.names(hosts));
+        names.add(node.name());
+        var addresses = new ArrayList<>(SubjectAltNames.addresses(hosts));
+        addresses.addAll(node.addresses());
+        return new CertificateProfile(
+                "system:node:" + node.name(),
+                List.of("system:nodes"),
+                names,
+                addresses,
+                Set.of(CertificateProfile.Usage.SERVER),
+                CertificateProfile.KeyType.EC);
+    }
+}

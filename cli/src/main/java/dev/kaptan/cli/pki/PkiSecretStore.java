@@ -1,0 +1,83 @@
+package dev.kaptan.cli.pki;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Keeps the keys of a cluster that runs in another one, in Secrets of that one. One Secret has all
+ * of them, so that authorities outlive the Pod that made them; each service has its own.
+ */
+final class PkiSecretStore {
+
+    /** Takes the place of the slash, which names in a Secret cannot have. */
+    private static final String SEPARATOR = "_";
+
+    private final KubernetesClient client;
+    private final String prefix;
+
+    PkiSecretStore(KubernetesClient client, String prefix) {
+        this.client = client;
+        this.prefix = prefix;
+    }
+
+    /** Writes what was kept before into the directory; nothing at the first time. */
+    void restore(Path directory) throws IOException {
+        var kept = client.secrets().withName(prefix + "-pki").get();
+        if (kept == null || kept.getData() == null) {
+            return;
+        }
+        for (var file : kept.getData().entrySet()) {
+            PemFiles.write(
+                    directory.resolve(file.getKey().replace(SEPARATOR, "/")),
+                    new String(
+                            Base64.getDecoder().decode(file.getValue()), StandardCharsets.UTF_8));
+        }
+    }
+
+    /**
+     * @param keys has a directory for each service
+     */
+    void keep(Path directory, Path keys) throws IOException {
+        write(prefix + "-pki", files(directory));
+        try (var services = Files.list(keys)) {
+            for (var service : services.toList()) {
+                write(prefix + "-" + service.getFileName() + "-keys", files(service));
+            }
+        }
+    }
+
+    private static Map<String, String> files(Path directory) throws IOException {
+        var files = new HashMap<String, String>();
+        try (var all = Files.walk(directory)) {
+            for (var file : all.filter(Files::isRegularFile).toList()) {
+                files.put(
+                        directory.relativize(file).toString().replace("/", SEPARATOR),
+                        Base64.getEncoder().encodeToString(Files.readAllBytes(file)));
+            }
+        }
+        return files;
+    }
+
+    private void write(String name, Map<String, String> files) {
+        Secret secret =
+                new SecretBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .addToLabels("app.kubernetes.io/instance", prefix)
+                        .addToLabels("app.kubernetes.io/component", "pki")
+                        .endMetadata()
+                        .withData(files)
+                        .build();
+        client.secrets().resource(secret).createOr(NonDeletingOperation::update);
+    }
+}

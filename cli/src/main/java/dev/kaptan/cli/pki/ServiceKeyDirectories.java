@@ -1,0 +1,80 @@
+package dev.kaptan.cli.pki;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Gives each service a directory with the files that it reads and no others. Keys of authorities
+ * stay where they are. A file's name is its path with {@code -} between the parts, such as {@code
+ * etcd-server.crt}.
+ */
+final class ServiceKeyDirectories {
+
+    private static final List<String> STATE =
+            List.of(
+                    "etcd/ca.crt",
+                    "etcd/server.crt",
+                    "etcd/server.key",
+                    "etcd/peer.crt",
+                    "etcd/peer.key");
+    private static final List<String> GATEWAY =
+            List.of(
+                    "ca.crt",
+                    "apiserver.crt",
+                    "apiserver.key",
+                    "sa.key",
+                    "sa.pub",
+                    "encryption.yaml",
+                    "etcd/ca.crt",
+                    "apiserver-etcd-client.crt",
+                    "apiserver-etcd-client.key",
+                    "apiserver-kubelet-client.crt",
+                    "apiserver-kubelet-client.key",
+                    "front-proxy-ca.crt",
+                    "front-proxy-client.crt",
+                    "front-proxy-client.key");
+
+    private final ClusterPki pki;
+
+    ServiceKeyDirectories(ClusterPki pki) {
+        this.pki = pki;
+    }
+
+    /**
+     * @param directory gets {@code state}, {@code gateway}, {@code scheduler}, {@code controller},
+     *     {@code admin}, and where there are nodes {@code network} and one for each, by its name
+     */
+    void share(Path directory, List<String> nodes) throws IOException {
+        for (var service : files(nodes).entrySet()) {
+            for (var file : service.getValue()) {
+                var name = file.startsWith("../") ? file.substring(3) : file.replace('/', '-');
+                PemFiles.write(
+                        directory.resolve(service.getKey()).resolve(name),
+                        Files.readString(pki.file(file)));
+            }
+        }
+    }
+
+    /** Files by service; kubeconfigs lie above the certificates. */
+    private static Map<String, List<String>> files(List<String> nodes) {
+        var files = new LinkedHashMap<String, List<String>>();
+        files.put("state", STATE);
+        files.put("gateway", GATEWAY);
+        files.put("scheduler", List.of("../scheduler.conf"));
+        files.put("controller", List.of("../controller-manager.conf", "ca.crt"));
+        files.put("admin", List.of("../kubeconfig"));
+        if (!nodes.isEmpty()) {
+            files.put("network", List.of("../" + CertificateSubjects.NETWORK));
+        }
+        for (var node : nodes) {
+            var name = "kubelet-" + node;
+            files.put(
+                    node, List.of("../" + name + ".conf", name + ".crt", name + ".key", "ca.crt"));
+        }
+        return files;
+    }
+}

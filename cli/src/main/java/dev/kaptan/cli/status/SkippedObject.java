@@ -1,0 +1,65 @@
+package dev.kaptan.cli.status;
+
+import dev.kaptan.client.event.SkippedObjectReporter;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * An object that a component cannot handle and skips until it changes.
+ *
+ * @param component such as {@code default-scheduler}
+ * @param object kind, namespace and name
+ */
+record SkippedObject(String component, String object, String message) {
+
+    /** What the Events of the last hour say is skipped; components repeat them until it ends. */
+    static List<SkippedObject> of(KubernetesClient client) {
+        var events =
+                Stream.of(SkippedObjectReporter.SKIPPED, SkippedObjectReporter.HANDLED)
+                        .map(reason ->
+                                client.v1()
+                                        .events()
+                                        .inAnyNamespace()
+                                        .withField("reason", reason)
+                                        .list()
+                                        .getItems())
+                        .flatMap(Collection::stream)
+                        .toList();
+        return of(events);
+    }
+
+    /** Of each component and object the newest Event counts. */
+    static List<SkippedObject> of(List<Event> events) {
+        Map<String, Event> newest = new HashMap<>();
+        for (var event : events) {
+            newest.merge(
+                    event.getReportingComponent() + " " + event.getInvolvedObject().getUid(),
+                    event,
+                    (one, other) -> revision(one) > revision(other) ? one : other);
+        }
+        return newest.values().stream()
+                .filter(event -> event.getReason().equals(SkippedObjectReporter.SKIPPED))
+                .map(SkippedObject::of)
+                .toList();
+    }
+
+    private static long revision(Event event) {
+        return Long.parseLong(event.getMetadata().getResourceVersion());
+    }
+
+    private static SkippedObject of(Event event) {
+        var object = event.getInvolvedObject();
+        var namespace = object.getNamespace() == null ? "" : object.getNamespace() + "/";
+        return new SkippedObject(
+                event.getReportingComponent(),
+                object.getKind() + " " + namespace + object.getName(),
+                event.getMessage());
+    }
+}

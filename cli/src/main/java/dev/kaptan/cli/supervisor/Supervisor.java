@@ -1,0 +1,183 @@
+package dev.kaptan.cli.supervisor;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Keeps one child process running. A child that fails before it has been ready once is not
+ * restarted: the user who started it gets the error instead.
+ */
+final class Supervisor {
+
+    /**
+     * @param period between two liveness checks
+     * @param failureThreshold consecutive periods without a heartbeat after which the child is
+     *     killed
+     * @param firstBackoff before a restart; it doubles up to {@code maxBackoff}
+     * @param stableAfter a child that ran this long resets the back-off
+     */
+    record Timing(
+            Duration period,
+            int failureThreshold,
+            Duration firstBackoff,
+            Duration maxBackoff,
+            Duration stableAfter) {
+
+        /** Period and threshold are those of kubeadm's liveness probes. */
+        static final Timing DEFAULT =
+                new Timing(
+                        Duration.ofSeconds(10),
+                        8,
+                        Duration.ofSeconds(1),
+                        Duration.ofMinutes(1),
+                        Duration.ofMinutes(10));
+
+        Duration backoffAfter(Duration last, Duration uptime) {
+            return uptime.compareTo(stableAfter) >= 0
+                    ? firstBackoff
+                    : Duration.ofMillis(
+                            Math.clamp(
+                                    last.toMillis() * 2,
+                                    firstBackoff.toMillis(),
+                                    maxBackoff.toMillis()));
+        }
+    }
+
+    /** Starts the child. */
+    interface ChildLauncher {
+        Process start(boolean restart) throws IOException;
+    }
+
+    /** A JVM's exit codes after a normal end, SIGINT and SIGTERM. */
+    private static final Set<Integer> STOPPED = Set.of(0, 130, 143);
+
+    /** Of {@code -XX:+ExitOnOutOfMemoryError}. */
+    private static final int OUT_OF_MEMORY = 3;
+
+    private static final int SIGNALLED = 128;
+
+    private final Path dataDirectory;
+    private final Timing timing;
+    private final ChildLauncher launch;
+    private final Consumer<String> log;
+    private final CountDownLatch stopRequested = new CountDownLatch(1);
+    private @Nullable Process child;
+
+    Supervisor(Path dataDirectory, Timing timing, ChildLauncher launch, Consumer<String> log) {
+        this.dataDirectory = dataDirectory;
+        this.timing = timing;
+        this.launch = launch;
+        this.log = log;
+    }
+
+    /** Returns the last child's exit code once it has stopped for good. */
+    int run() throws IOException, InterruptedException {
+        var backoff = Duration.ZERO;
+        for (int restarts = 0; ; restarts++) {
+            long begin = System.nanoTime();
+            var exit = runChild(restarts > 0);
+            boolean wasReady = Files.deleteIfExists(file("ready"));
+            if (isStopping() || STOPPED.contains(exit.code()) || !(wasReady || restarts > 0)) {
+                return exit.code();
+            }
+            backoff = timing.backoffAfter(backoff, Duration.ofNanos(System.nanoTime() - begin));
+            record(restarts + 1, exit.reason(), backoff);
+            if (stopRequested.await(backoff.toMillis(), TimeUnit.MILLISECONDS)) {
+                return exit.code();
+            }
+        }
+    }
+
+    /** Asks the child to stop, and starts no other. The liveness check still applies to it. */
+    synchronized void stop() {
+        stopRequested.countDown();
+        if (child != null) {
+            child.destroy();
+        }
+    }
+
+    private boolean isStopping() {
+        return stopRequested.getCount() == 0;
+    }
+
+    private record ChildExit(int code, String reason) {
+
+        static ChildExit of(int code) {
+            if (code == OUT_OF_MEMORY) {
+                return new ChildExit(code, "out of memory (kaptan up --memory raises the limit)");
+            }
+            return new ChildExit(
+                    code,
+                    code > SIGNALLED
+                            ? "killed by signal " + (code - SIGNALLED)
+                            : "exit code " + code);
+        }
+    }
+
+    private ChildExit runChild(boolean restart) throws InterruptedException {
+        try {
+            var process = start(restart);
+            return process == null ? ChildExit.of(0) : watch(process);
+        } catch (IOException e) {
+            log.accept("the cluster's process cannot be started: " + e.getMessage());
+            return new ChildExit(1, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private synchronized @Nullable Process start(boolean restart) throws IOException {
+        if (isStopping()) {
+            return null;
+        }
+        Files.deleteIfExists(file("heartbeat"));
+        var process = launch.start(restart);
+        child = process;
+        try {
+            Files.writeString(file("kaptan.pid"), process.pid() + "\n");
+        } catch (IOException e) {
+            process.destroyForcibly(); // no command could find it
+            throw e;
+        }
+        return process;
+    }
+
+    /** Counts periods instead of comparing clocks, so that a suspended host is no failure. */
+    private ChildExit watch(Process process) throws InterruptedException {
+        long lastBeat = 0;
+        int failures = 0;
+        while (!process.waitFor(timing.period())) {
+            long beat = file("heartbeat").toFile().lastModified(); // 0 before the first one
+            boolean alive = beat == 0 || beat != lastBeat || Files.exists(file("paused"));
+            lastBeat = beat;
+            failures = alive ? 0 : failures + 1;
+            if (failures >= timing.failureThreshold()) {
+                return new ChildExit(process.destroyForcibly().waitFor(), "liveness check failed");
+            }
+        }
+        return ChildExit.of(process.exitValue());
+    }
+
+    /** A full disk must not prevent the restart. */
+    private void record(int count, String reason, Duration backoff) {
+        log.accept("restart %d in %d s: %s".formatted(count, backoff.toSeconds(), reason));
+        try {
+            new RestartHistory(count, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), reason)
+                    .write(dataDirectory);
+        } catch (IOException e) {
+            log.accept("the restart cannot be recorded: " + e.getMessage());
+        }
+    }
+
+    private Path file(String name) {
+        return dataDirectory.resolve("run").resolve(name);
+    }
+}

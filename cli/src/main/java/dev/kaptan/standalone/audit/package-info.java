@@ -1,5 +1,0 @@
-/** Reads the audit log for people; it never writes it. */
-@NullMarked
-package dev.kaptan.standalone.audit;
-
-import org.jspecify.annotations.NullMarked;

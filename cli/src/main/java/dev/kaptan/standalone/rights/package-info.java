@@ -1,5 +1,0 @@
-/** What users have by roles, read through the API; it decides nothing. */
-@NullMarked
-package dev.kaptan.standalone.rights;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Runs the cluster's JVM as a child process and restarts it after a crash or a failed liveness
- * check. The supervising process loads nothing but the JDK and a YAML parser.
- */
-@NullMarked
-package dev.kaptan.standalone.supervisor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,131 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.cli.cluster.ClusterReadiness.NodeReport;
+import dev.kaptan.cli.status.StatusReport;
+import dev.kaptan.cli.supervisor.RestartHistory;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+class ClusterReadinessTest {
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00.7Z");
+
+    private static Node node(String name, String ready, String heartbeat) {
+        return new NodeBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .endMetadata()
+                .withNewStatus()
+                .addNewCondition()
+                .withType("Ready")
+                .withStatus(ready)
+                .withMessage("because")
+                .withLastHeartbeatTime(heartbeat)
+                .endCondition()
+                .endStatus()
+                .build();
+    }
+
+    private static List<NodeReport> since(Node... nodes) {
+        return ClusterReadiness.since(START, List.of(nodes)).nodes();
+    }
+
+    @Test
+    void aStartMayTakeLongerWhereOthersWantTheProcessors() {
+        var usual = Duration.ofSeconds(90);
+        assertThat(ClusterReadiness.longest(-1, 2)).as("unknown").isEqualTo(usual);
+        assertThat(ClusterReadiness.longest(1.5, 2)).isEqualTo(usual);
+        assertThat(ClusterReadiness.longest(8, 2)).isEqualTo(usual.multipliedBy(4));
+        assertThat(ClusterReadiness.longest(400, 2)).isEqualTo(usual.multipliedBy(10));
+    }
+
+    @Test
+    void whatAnEarlierRunHasSaidIsNoReport() {
+        assertThat(since(node("old", "True", "2025-12-31T23:59:59Z"))).isEmpty();
+    }
+
+    /** Heartbeats have whole seconds, the start has not. */
+    @Test
+    void aHeartbeatOfTheSameSecondIsOne() {
+        assertThat(since(node("a", "True", "2026-01-01T00:00:00Z")))
+                .containsExactly(new NodeReport("a", true, "", false, ""));
+    }
+
+    @Test
+    void aNodeThatSaysWhyItIsNotReadyHasReported() {
+        assertThat(since(node("a", "False", "2026-01-01T00:00:05Z")))
+                .containsExactly(new NodeReport("a", false, "because", false, ""));
+    }
+
+    @Test
+    void upAndStatusWarnOfANodeWithoutRules() {
+        var node =
+                new NodeBuilder(node("a", "True", "2026-01-01T00:00:05Z"))
+                        .editStatus()
+                        .addNewCondition()
+                        .withType("NetworkRulesUnavailable")
+                        .withStatus("True")
+                        .withMessage("no nft")
+                        .endCondition()
+                        .endStatus()
+                        .build();
+        var reports = since(node);
+        assertThat(reports.getFirst().warningLine()).contains("Warning: on a, no nft");
+        var status =
+                new StatusReport(
+                        "",
+                        "ok",
+                        reports,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        "",
+                        new RestartHistory(0, "", ""));
+        assertThat(status.table()).contains("warning a: no nft");
+
+        node.getStatus().getConditions().getLast().setStatus("Unknown");
+        assertThat(since(node)).as("up waits for the first attempt").isEmpty();
+    }
+
+    /** Controllers on another machine write that a node is lost. */
+    @Test
+    void aNodeThatOthersSpeakOfHasNotReported() {
+        assertThat(since(node("a", "Unknown", "2026-01-01T00:00:05Z"))).isEmpty();
+    }
+
+    /** {@code up} ended with "0 of 1 nodes ready" while the node still got its range. */
+    @Test
+    void aNodeWhosePodsHaveNoAddressesYetIsWaitedFor() {
+        var registered = node("a", "False", "2026-01-01T00:00:05Z");
+        assertThat(ClusterReadiness.of(List.of(registered)).isSettled()).isTrue();
+        registered
+                .getStatus()
+                .getConditions()
+                .getFirst()
+                .setMessage("container runtime network not ready: NetworkReady=false");
+        assertThat(ClusterReadiness.of(List.of(registered)).isSettled()).isFalse();
+    }
+
+    @Test
+    void aNodeThatWasOnlyRegisteredHasNotReported() {
+        var registered =
+                new NodeBuilder().withNewMetadata().withName("a").endMetadata().withNewStatus();
+        assertThat(since(registered.endStatus().build())).isEmpty();
+    }
+
+    /** Or else somebody's Node would end every later start. */
+    @Test
+    void aNodeWithoutAStatusHasNotReported() {
+        var made = new NodeBuilder().withNewMetadata().withName("mine").endMetadata().build();
+        assertThat(since(made, node("a", "True", "2026-01-01T00:00:05Z")))
+                .containsExactly(new NodeReport("a", true, "", false, ""));
+    }
+}

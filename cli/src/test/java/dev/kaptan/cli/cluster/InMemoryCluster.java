@@ -1,0 +1,224 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.agent.boot.AgentConfiguration;
+import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ServiceNetwork;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.pki.CertificateSubjects;
+import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.client.boot.ServiceDefaults;
+import dev.kaptan.controller.ControllerApplication;
+import dev.kaptan.gateway.GatewayApplication;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.memory.ContainerScript;
+import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.scheduler.SchedulerApplication;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** All services of a cluster in the test's own JVM, with containers that only seem to run. */
+public final class InMemoryCluster implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final ServiceArguments arguments;
+    private final InMemoryContainerRuntime runtime;
+    private final Deque<AutoCloseable> running = new ArrayDeque<>();
+    private final KubernetesClient client;
+    private ConfigurableApplicationContext agent;
+
+    /**
+     * Starts a cluster, and returns when it takes Pods.
+     *
+     * @param script what containers do
+     */
+    public InMemoryCluster(Path directory, ContainerScript script) throws Exception {
+        this(directory, script, (server, kubeconfig) -> {});
+    }
+
+    /** Writes what controllers, scheduler and node find when they start. */
+    public interface DataSeeder {
+
+        /**
+         * @param kubeconfig the administrator's
+         */
+        void fill(URI server, Path kubeconfig) throws Exception;
+    }
+
+    /** Starts what decides on an API server that answers: controllers and a scheduler. */
+    interface ControllersAndScheduler {
+        List<AutoCloseable> start(ServiceArguments arguments) throws Exception;
+    }
+
+    /** Starts a cluster whose API server has objects before the other services start. */
+    public InMemoryCluster(Path directory, ContainerScript script, DataSeeder filling) throws Exception {
+        this(directory, script, filling, InMemoryCluster::deciders);
+    }
+
+    /** Kaptan's own. */
+    static List<AutoCloseable> deciders(ServiceArguments arguments) {
+        return List.of(
+                ControllerApplication.start(arguments.controllers()),
+                SchedulerApplication.start(arguments.scheduler()));
+    }
+
+    InMemoryCluster(Path directory, ContainerScript script, DataSeeder filling, ControllersAndScheduler deciders)
+            throws Exception {
+        this(
+                directory,
+                script,
+                filling,
+                deciders,
+                arguments -> GatewayApplication.start(arguments.gateway()));
+    }
+
+    /** Starts an API server on the cluster's store. */
+    interface ApiServerStarter {
+        AutoCloseable start(ServiceArguments arguments) throws Exception;
+    }
+
+    InMemoryCluster(
+            Path directory, ContainerScript script, DataSeeder filling, ControllersAndScheduler deciders, ApiServerStarter apiServer)
+            throws Exception {
+        var ports = FreePorts.find(1);
+        var options =
+                new ClusterOptions(
+                        directory,
+                        ports.api(),
+                        ports.state(),
+                        1,
+                        1,
+                        new NodeEngine.Docker("unix:///unused.sock"),
+                        ServiceNetwork.USUAL,
+                        null);
+        var pki = new ClusterPki(options.dataDirectory(), Clock.systemUTC());
+        pki.ensure(
+                new CertificateSubjects(
+                        options.server(),
+                        options.server(),
+                        List.of(ClusterOptions.LOOPBACK, "localhost"),
+                        ServiceNetwork.USUAL.api(),
+                        List.of(new CertificateSubjects.Node("node-1", List.of(ClusterOptions.LOOPBACK)))));
+        arguments = new ServiceArguments(options, pki);
+        runtime = new InMemoryContainerRuntime(Clock.systemUTC(), script);
+        running.push(StandaloneCluster.startStore(options, pki));
+        running.push(apiServer.start(arguments));
+        client = ApiClients.client(pki.kubeconfig("kubeconfig"));
+        await("an API server", this::answers, ready -> ready);
+        filling.fill(server(), kubeconfig());
+        deciders.start(arguments).forEach(running::push);
+        agent = startAgent();
+        await("a node and an account for Pods", this::takesPods, ready -> ready);
+    }
+
+    private boolean answers() {
+        try {
+            return client.raw("/readyz") != null;
+        } catch (KubernetesClientException notYet) {
+            return false;
+        }
+    }
+
+    /** A busy machine may answer too late; the next look decides. */
+    private boolean takesPods() {
+        try {
+            return client.nodes().withName("node-1").get() != null
+                    && client.serviceAccounts().inNamespace("default").withName("default").get()
+                            != null;
+        } catch (KubernetesClientException late) {
+            return false;
+        }
+    }
+
+    /** Without the service proxy, which would write rules for the whole machine. */
+    private ConfigurableApplicationContext startAgent() {
+        var application = ServiceDefaults.application(AgentConfiguration.class, "agent", 0);
+        application.addInitializers(context ->
+                ((GenericApplicationContext) context)
+                        .registerBean(
+                                "memoryRuntime",
+                                ContainerRuntime.class,
+                                () -> runtime,
+                                bean -> bean.setPrimary(true)));
+        var usual =
+                Arrays.stream(arguments.agent(0))
+                        .filter(each -> !each.startsWith("--kaptan.agent.service-proxy"));
+        return application.run(
+                Stream.concat(usual, Stream.of("--kaptan.agent.max-pods=1000"))
+                        .toArray(String[]::new));
+    }
+
+    void restartAgent() {
+        agent.close();
+        agent = startAgent();
+    }
+
+    public InMemoryContainerRuntime runtime() {
+        return runtime;
+    }
+
+    public KubernetesClient client() {
+        return client;
+    }
+
+    public URI server() {
+        return URI.create(arguments.options().server());
+    }
+
+    /** The administrator's. */
+    public Path kubeconfig() {
+        return arguments.pki().kubeconfig("kubeconfig");
+    }
+
+    /** Looks until it sees what it waits for; where an answer is too late the next look decides. */
+    public static <T> T await(String what, Supplier<T> look, Predicate<T> wanted) {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            Object seen;
+            try {
+                T found = look.get();
+                if (wanted.test(found)) {
+                    return found;
+                }
+                seen = found;
+            } catch (KubernetesClientException late) {
+                seen = late;
+            }
+            if (System.nanoTime() > end) {
+                throw new AssertionError(what + " did not happen; seen: " + seen);
+            }
+            try {
+                Thread.sleep(50);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new AssertionError("interrupted", e);
+            }
+        }
+    }
+
+    @Override
+    public void close() throws Exception {
+        client.close();
+        agent.close();
+        while (!running.isEmpty()) {
+            running.pop().close();
+        }
+    }
+}

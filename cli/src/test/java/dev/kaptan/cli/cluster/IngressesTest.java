@@ -1,0 +1,86 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.runtime.memory.ContainerScript;
+import static dev.kaptan.cli.cluster.InMemoryCluster.await;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** What an Ingress gets from admission and controllers, through the API. */
+@Tag("proof")
+class IngressesTest {
+
+    @Test
+    void anIngressGetsItsClassAndTheAddressThatAllShare(@TempDir Path directory) throws Exception {
+        try (var cluster = new InMemoryCluster(directory, ContainerScript.runningForever())) {
+            var client = cluster.client();
+            await(
+                    "the default class",
+                    () -> client.network().v1().ingressClasses().withName("kaptan").get(),
+                    Objects::nonNull);
+            var services = client.services().inNamespace("kube-system").withName("kaptan-ingress");
+            assertThat(services.get()).isNull();
+
+            client.resource(ingress("own", null)).create();
+            client.resource(ingress("other", "another")).create();
+            var ingresses = client.network().v1().ingresses().inNamespace("default");
+            var served =
+                    await(
+                            "an address",
+                            () -> ingresses.withName("own").get(),
+                            each -> !address(each).isEmpty());
+            assertThat(served.getSpec().getIngressClassName()).isEqualTo("kaptan");
+            assertThat(address(served))
+                    .isEqualTo(
+                            services.get()
+                                    .getStatus()
+                                    .getLoadBalancer()
+                                    .getIngress()
+                                    .getFirst()
+                                    .getIp());
+            assertThat(address(ingresses.withName("other").get())).isEmpty();
+
+            var gone = ingresses.withName("own").delete();
+            await("the end of the Service", services::get, Objects::isNull);
+        }
+    }
+
+    private static String address(Ingress ingress) {
+        var status = ingress.getStatus();
+        return status == null
+                        || status.getLoadBalancer() == null
+                        || status.getLoadBalancer().getIngress().isEmpty()
+                ? ""
+                : status.getLoadBalancer().getIngress().getFirst().getIp();
+    }
+
+    private static Ingress ingress(String name, String className) {
+        return new IngressBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName(name)
+                .endMetadata()
+                .withNewSpec()
+                .withIngressClassName(className)
+                .withNewDefaultBackend()
+                .withNewService()
+                .withName("web")
+                .withNewPort()
+                .withNumber(80)
+                .endPort()
+                .endService()
+                .endDefaultBackend()
+                .endSpec()
+                .build();
+    }
+}

@@ -1,0 +1,79 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.cli.command.LeaveCommand;
+import dev.kaptan.cli.command.RestoreCommand;
+import dev.kaptan.cli.datadir.DataDirectoryMarker;
+import dev.kaptan.cli.join.ControlPlaneConfig;
+import dev.kaptan.cli.pki.CertificateSubjects;
+import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.state.backup.BackupFile;
+import dev.kaptan.state.mvcc.MvccStore;
+import dev.kaptan.state.mvcc.StoreSnapshot;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** No machine acts as the last one of a control plane while others may live. */
+class LastControlPlaneNodeTest {
+
+    private static final ControlPlaneConfig ALONE =
+            new ControlPlaneConfig("127.0.0.1", 6443, null, "10.244.0.0/16", "old", List.of(), false);
+
+    @TempDir Path directory;
+
+    private int run(Object command, String... words) {
+        var line = new CommandLine(command);
+        return line.execute(
+                Stream.concat(Stream.of("--data-dir", directory.toString()), Stream.of(words))
+                        .toArray(String[]::new));
+    }
+
+    /** It was killed, and others may have joined since its last look. */
+    @Test
+    void aMachineLeavesWithoutAWordOnlyWhereItKnowsThatNobodyIsThere() throws IOException {
+        new ClusterPki(directory, Clock.systemUTC())
+                .ensure(
+                        new CertificateSubjects(
+                                "https://a:1",
+                                "https://a:1",
+                                List.of("a"),
+                                "10.96.0.1",
+                                List.of()));
+        int free = FreePorts.find(1).state();
+
+        ALONE.expectingOthers(free).write(directory);
+        assertThat(run(new LeaveCommand(Duration.ZERO), "--state-port", "" + free)).isNotZero();
+        ALONE.write(directory);
+        assertThat(run(new LeaveCommand(), "--state-port", "" + free)).isZero();
+    }
+
+    /** The others would go on, and there would be two clusters of one name. */
+    @Test
+    void aBackupIsRestoredOnlyWhereNoOtherMachineIsLeft() throws IOException {
+        DataDirectoryMarker.claim(directory);
+        var backup = directory.resolve("backup");
+        try (var out = Files.newOutputStream(backup)) {
+            BackupFile.write(StoreSnapshot.of(new MvccStore()), out);
+        }
+        ALONE.expectingOthers(2379).write(directory);
+        assertThat(run(new RestoreCommand(), backup.toString())).isNotZero();
+        assertThat(directory.resolve("state")).doesNotExist();
+
+        assertThat(run(new RestoreCommand(), backup.toString(), "--alone", "--cluster-token=new"))
+                .isZero();
+        assertThat(directory.resolve("state")).isNotEmptyDirectory();
+        assertThat(ControlPlaneConfig.read(directory)).isEqualTo(ALONE.alone("new"));
+    }
+}

@@ -1,0 +1,119 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.command.RunCommand;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ServiceNetwork;
+import dev.kaptan.cli.datadir.DataDirectoryMarker;
+import dev.kaptan.cli.engine.EngineSelector;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import sun.misc.Signal;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What {@code ./kaptan up --engine simulated} starts, within the test's JVM. It can be stopped and
+ * started again on its data directory.
+ */
+public final class LocalCluster implements AutoCloseable {
+
+    private static final long PATIENCE_SECONDS = 900;
+
+    private final ClusterOptions options;
+    private ClusterProcess process;
+    private CompletableFuture<Void> ended;
+    private KubernetesClient client;
+
+    private LocalCluster(ClusterOptions options) throws Exception {
+        this.options = options;
+        start();
+    }
+
+    public static LocalCluster start(Path directory, int nodes) throws Exception {
+        DataDirectoryMarker.claim(directory);
+        var ports = FreePorts.find(nodes);
+        return new LocalCluster(
+                new ClusterOptions(
+                        directory,
+                        ports.api(),
+                        ports.state(),
+                        1,
+                        nodes,
+                        EngineSelector.of(directory, "simulated"),
+                        ServiceNetwork.USUAL,
+                        null));
+    }
+
+    public void start() throws Exception {
+        var ready = new CompletableFuture<Void>();
+        process = new ClusterProcess(options);
+        ended =
+                CompletableFuture.runAsync(
+                        () -> {
+                            try {
+                                process.run((pki, readiness) -> {
+                                    RunCommand.announce(options, options.store(pki), "ready");
+                                    ready.complete(null);
+                                });
+                            } catch (Exception | Error e) {
+                                ready.completeExceptionally(e);
+                            }
+                        },
+                        task -> Thread.ofPlatform().name("local-cluster").start(task));
+        ready.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        client = ApiClients.client(options.dataDirectory().resolve("kubeconfig"));
+        InMemoryCluster.await("ready nodes", this::readyNodes, count -> count == options.nodes());
+    }
+
+    /** A busy machine may answer too late; the next look decides. */
+    private int readyNodes() {
+        try {
+            return (int)
+                    client.nodes().list().getItems().stream()
+                            .flatMap(node -> node.getStatus().getConditions().stream())
+                            .filter(each -> each.getType().equals("Ready"))
+                            .filter(each -> each.getStatus().equals("True"))
+                            .count();
+        } catch (KubernetesClientException late) {
+            return -1;
+        }
+    }
+
+    public void stop() throws Exception {
+        client.close();
+        process.stop();
+        ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Hands over a request as the launcher does; returns the answer. */
+    public String ask(String request) throws IOException {
+        var run = options.dataDirectory().resolve("run");
+        var id = request.replaceAll("\\W", "-") + "-" + System.nanoTime();
+        var answer = run.resolve("answer-" + id);
+        Files.writeString(run.resolve("new-" + id), request + "\n");
+        Files.move(run.resolve("new-" + id), run.resolve("request-" + id));
+        Signal.raise(new Signal(LauncherRequests.SIGNAL));
+        InMemoryCluster.await(request, () -> Files.exists(answer), there -> there);
+        return Files.readString(answer);
+    }
+
+    public KubernetesClient client() {
+        return client;
+    }
+
+    public ClusterOptions options() {
+        return options;
+    }
+
+    @Override
+    public void close() throws Exception {
+        stop();
+    }
+}

@@ -1,0 +1,285 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.cli.manifests.ManifestReconciler;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/** A cluster that follows a folder of manifests, and what people do to such folders. */
+class ManifestDirectoryTest {
+
+    @TempDir static Path directory;
+    private static LocalCluster cluster;
+
+    @TempDir private Path folder;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = LocalCluster.start(directory.resolve("data"), 1);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        cluster.close();
+    }
+
+    private ManifestsOption choice() {
+        return new ManifestsOption(cluster.options().dataDirectory());
+    }
+
+    private ManifestReconciler keeper(Path wanted) throws Exception {
+        var keeper = Objects.requireNonNull(choice().keeper(wanted));
+        keeper.start();
+        return keeper;
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.writeString(folder.resolve(file), text);
+    }
+
+    private static String map(String namespace, String name, String value) {
+        return """
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {namespace: %s, name: %s}
+        data: {value: "%s"}
+        ---
+        """
+                .formatted(namespace, name, value);
+    }
+
+    private static @Nullable String value(String namespace, String name) {
+        ConfigMap map = client().configMaps().inNamespace(namespace).withName(name).get();
+        return map == null ? null : map.getData().get("value");
+    }
+
+    private static KubernetesClient client() {
+        return cluster.client();
+    }
+
+    private static void await(String what, String namespace, String name, @Nullable String value) {
+        InMemoryCluster.await(
+                what, () -> String.valueOf(value(namespace, name)), String.valueOf(value)::equals);
+    }
+
+    @Test
+    void filesAreAppliedFollowedAndPrunedAcrossStarts() throws Exception {
+        write("a.yaml", map("team", "one", "1") + map("team", "two", "1"));
+        write("b.yaml", "{apiVersion: v1, kind: Namespace, metadata: {name: team}}");
+        try (var keeper = keeper(folder)) {
+            assertThat(choice().reported()).containsExactly("3 objects of " + folder);
+            assertThat(value("team", "two")).isEqualTo("1");
+
+            write("a.yaml", map("team", "one", "2"));
+            await("a change", "team", "one", "2");
+            await("the end of an object", "team", "two", null);
+        }
+        Files.delete(folder.resolve("a.yaml"));
+        write("c.yaml", map("team", "three", "1"));
+        try (var keeper = keeper(folder)) {
+            assertThat(value("team", "one")).isNull();
+            assertThat(value("team", "three")).isEqualTo("1");
+        }
+        assertThat(choice().keeper(null)).isNull();
+        assertThat(value("team", "three")).isEqualTo("1");
+    }
+
+    @Test
+    void mistakesAreNamedByFileAndLineAndStopNothingElse() throws Exception {
+        write("a.yaml", map("default", "kept", "1"));
+        try (var first = keeper(folder)) {
+            assertThat(value("default", "kept")).isEqualTo("1");
+        }
+        write("a.yaml", map("default", "kept", "2") + "metadata: [\n");
+        write(
+                "b.yaml",
+                """
+                apiVersion: v1
+                kind: Service
+                metadata: {name: web, namespace: default}
+                spec:
+                  ports:
+                  - port: 80
+                    tragetPort: 8080
+                ---
+                apiVersion: example.org/v1
+                kind: Unknown
+                metadata: {name: x}
+                ---
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {generateName: x-}
+                ---
+                {apiVersion: v1, kind: "Line\\nBreak", metadata: {name: x}}
+                """);
+        write("c.yaml", map("default", "after", "1"));
+        try (var keeper = keeper(folder)) {
+            assertThat(value("default", "after")).isEqualTo("1");
+            assertThat(value("default", "kept")).as("of a file that cannot be read").isEqualTo("1");
+            assertThat(choice().reported())
+                    .hasSize(7)
+                    .anyMatch(line -> line.startsWith("b.yaml:15: an object of a folder needs"))
+                    .anyMatch(line -> line.startsWith("a.yaml:7: "))
+                    .anyMatch(line -> line.startsWith("b.yaml:7: ") && line.contains("tragetPort"))
+                    .contains(
+                            "b.yaml:9: no matches for kind \"Unknown\" in version"
+                                    + " \"example.org/v1\"");
+            write("a.yaml", map("default", "kept", "3"));
+            Files.delete(folder.resolve("b.yaml"));
+            await("a correction", "default", "kept", "3");
+            InMemoryCluster.await(
+                    "a report without mistakes", this::reported, all -> all.size() == 1);
+        }
+    }
+
+    /** Else the last file that changed would decide, and its end would change nothing. */
+    @Test
+    void anObjectOfTwoFilesIsNamedAndFollowsTheFirstOneUntilItEnds() throws Exception {
+        write("a.yaml", map("default", "shared", "a"));
+        write("b.yaml", map("default", "shared", "b") + map("default", "own", "b"));
+        try (var keeper = keeper(folder)) {
+            assertThat(choice().reported())
+                    .containsExactly(
+                            "2 objects of " + folder,
+                            "b.yaml:3: ConfigMap shared is in a.yaml already, and that one counts");
+            assertThat(value("default", "shared")).isEqualTo("a");
+            assertThat(value("default", "own")).isEqualTo("b");
+            Files.delete(folder.resolve("a.yaml"));
+            await("the other file's", "default", "shared", "b");
+            write("a.yaml", map("default", "shared", "c"));
+            await("that of the first file", "default", "shared", "c");
+        }
+    }
+
+    private List<String> reported() {
+        try {
+            return choice().reported();
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void definitionsServeTheirObjectsAndClusterWideOnesArePruned() throws Exception {
+        write(
+                "crd.yaml",
+                """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: boats.example.com}
+                spec:
+                  group: example.com
+                  names: {kind: Boat, plural: boats}
+                  scope: Cluster
+                  versions:
+                  - name: v1
+                    served: true
+                    storage: true
+                    schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+                ---
+                {apiVersion: example.com/v1, kind: Boat, metadata: {name: takka}}
+                """);
+        write(
+                "role.yaml",
+                """
+                {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: rower}}
+                ---
+                {apiVersion: v1, kind: Namespace, metadata: {name: harbour}}
+                ---
+                {apiVersion: v1, kind: Namespace, metadata: {name: taken-over}}
+                """);
+        try (var keeper = keeper(folder)) {
+            assertThat(choice().reported()).containsExactly("5 objects of " + folder);
+            assertThat(client().rbac().clusterRoles().withName("rower").get()).isNotNull();
+            replaceByOneOfTheirOwn("taken-over");
+            write("none.yaml", "");
+            Files.delete(folder.resolve("role.yaml"));
+            Files.delete(folder.resolve("crd.yaml"));
+            InMemoryCluster.await(
+                    "a report of no objects",
+                    this::reported,
+                    List.of("0 objects of " + folder)::equals);
+            assertThat(client().rbac().clusterRoles().withName("rower").get()).isNull();
+            assertThat(exists("harbour")).isFalse();
+            assertThat(exists("taken-over")).isTrue();
+            InMemoryCluster.await(
+                    "the end of the definition",
+                    () ->
+                            client().apiextensions()
+                                            .v1()
+                                            .customResourceDefinitions()
+                                            .withName("boats.example.com")
+                                            .get()
+                                    == null,
+                    gone -> gone);
+        }
+    }
+
+    /** Terminating ones do not count. */
+    private static boolean exists(String namespace) {
+        var found = client().namespaces().withName(namespace).get();
+        return found != null && found.getMetadata().getDeletionTimestamp() == null;
+    }
+
+    private static void replaceByOneOfTheirOwn(String namespace) {
+        client().namespaces().withName(namespace).delete();
+        InMemoryCluster.await(
+                "the end of " + namespace,
+                () -> client().namespaces().withName(namespace).get() == null,
+                gone -> gone);
+        client().resource(
+                        new NamespaceBuilder()
+                                .withNewMetadata()
+                                .withName(namespace)
+                                .endMetadata()
+                                .build())
+                .create();
+    }
+
+    /** As a volume that is not mounted: its place may be empty, or not there. */
+    @Test
+    void aFolderThatIsNotThereRemovesNothing() throws Exception {
+        var place = Files.createDirectory(folder.resolve("mounted"));
+        Files.writeString(place.resolve("a.yaml"), map("default", "mounted", "1"));
+        try (var keeper = keeper(place)) {
+            assertThat(value("default", "mounted")).isEqualTo("1");
+
+            var manifest = Files.readString(place.resolve("a.yaml"));
+            Files.delete(place.resolve("a.yaml"));
+            InMemoryCluster.await(
+                    "a report of an empty folder",
+                    this::reported,
+                    all -> all.getFirst().contains("has no manifests"));
+            assertThat(value("default", "mounted")).isEqualTo("1");
+            Files.writeString(place.resolve("a.yaml"), manifest);
+            InMemoryCluster.await(
+                    "a report of its objects",
+                    this::reported,
+                    List.of("1 objects of " + place)::equals);
+        }
+        Files.delete(place.resolve("a.yaml"));
+        Files.delete(place);
+        try (var keeper = keeper(place)) {
+            assertThat(reported().getFirst()).contains("its objects stay as they are");
+            assertThat(value("default", "mounted")).isEqualTo("1");
+        }
+        assertThatThrownBy(() -> ManifestsOption.requireFolder(place.toString()))
+                .hasMessageContaining("--manifests must be a folder");
+    }
+}

@@ -1,0 +1,241 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.command.BackupCommand;
+import dev.kaptan.cli.command.SecretsCommand;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ServiceNetwork;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.pki.CertificateSubjects;
+import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.store.BackupEncryptionKeys;
+import dev.kaptan.cli.store.StoreEndpointsFile;
+import dev.kaptan.gateway.GatewayApplication;
+import dev.kaptan.state.StateApplication;
+import dev.kaptan.state.node.StateNode;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/** A cluster as everybody starts it, and what a thief of its disk or its backups would read. */
+class SecretEncryptionTest {
+
+    private static final String PASSWORD = "correct horse battery staple";
+
+    private static final Deque<AutoCloseable> RUNNING = new ArrayDeque<>();
+
+    @TempDir static Path directory;
+    private static KubernetesClient client;
+    private static StateNode store;
+    private static ClusterPki pki;
+
+    @BeforeAll
+    static void start() throws IOException {
+        var ports = FreePorts.find(1);
+        var options =
+                new ClusterOptions(
+                        directory,
+                        ports.api(),
+                        ports.state(),
+                        1,
+                        1,
+                        new NodeEngine.Docker("unix:///unused.sock"),
+                        ServiceNetwork.USUAL,
+                        null);
+        pki = new ClusterPki(directory, Clock.systemUTC());
+        pki.ensure(
+                new CertificateSubjects(
+                        options.server(),
+                        options.server(),
+                        List.of(ClusterOptions.LOOPBACK),
+                        ServiceNetwork.USUAL.api(),
+                        List.of()));
+        var arguments = new ServiceArguments(options, pki);
+        var settings =
+                Stream.concat(
+                        Stream.of("--kaptan.state.snapshot-every=1MB"),
+                        Stream.of(
+                                arguments.state(
+                                        options.storeMembers().getFirst(), List.of(), false)));
+        var state = StateApplication.start(settings.toArray(String[]::new));
+        RUNNING.push(state);
+        store = state.getBean(StateNode.class);
+        RUNNING.push(GatewayApplication.start(arguments.gateway()));
+        client = ApiClients.client(pki.kubeconfig("kubeconfig"));
+        RUNNING.push(client);
+        InMemoryCluster.await("the API", SecretEncryptionTest::answers, yes -> yes);
+        Files.createDirectories(directory.resolve("run"));
+        new StoreEndpointsFile(directory).write(options.store(pki));
+    }
+
+    private static boolean answers() {
+        try {
+            return client.namespaces().withName("default").get() != null;
+        } catch (KubernetesClientException e) {
+            return false;
+        }
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        while (!RUNNING.isEmpty()) {
+            RUNNING.pop().close();
+        }
+    }
+
+    private static void create(String name) {
+        create(name, PASSWORD);
+    }
+
+    private static void create(String name, String password) {
+        client.resource(
+                        new SecretBuilder()
+                                .withNewMetadata()
+                                .withNamespace("default")
+                                .withName(name)
+                                .endMetadata()
+                                .addToStringData("password", password)
+                                .build())
+                .create();
+    }
+
+    private static String read(String name) {
+        Secret secret = client.secrets().inNamespace("default").withName(name).get();
+        return new String(
+                Base64.getDecoder().decode(secret.getData().get("password")),
+                StandardCharsets.UTF_8);
+    }
+
+    private static int kaptan(Callable<Integer> command, String... arguments) {
+        return new CommandLine(command)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments);
+    }
+
+    /** The store's log and a snapshot of it, and a backup. */
+    private static List<Path> storedFiles() {
+        while (true) {
+            try (Stream<Path> files = Files.walk(directory)) {
+                return files.filter(Files::isRegularFile)
+                        .filter(file -> !file.startsWith(directory.resolve("pki")))
+                        .toList();
+            } catch (UncheckedIOException e) {
+                // The store may rename and delete files meanwhile.
+                if (!(e.getCause() instanceof NoSuchFileException)) {
+                    throw e;
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private static List<Path> snapshots(List<Path> files) {
+        return files.stream()
+                .filter(file -> file.getFileName().toString().matches("snapshot\\.[0-9_]+"))
+                .toList();
+    }
+
+    /** Nothing of a file that the store has deleted meanwhile. */
+    private static String text(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (NoSuchFileException e) {
+            return "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void noFileOfTheStoreAndNoBackupShowsASecret() throws IOException {
+        create("login");
+        client.resource(
+                        new ConfigMapBuilder()
+                                .withNewMetadata()
+                                .withNamespace("default")
+                                .withName("public")
+                                .endMetadata()
+                                .addToData("text", "everybody may read this")
+                                .build())
+                .create();
+        create("large", (PASSWORD + " ").repeat(30_000));
+        create("larger", (PASSWORD + " ").repeat(30_000));
+        InMemoryCluster.await(
+                "a snapshot", () -> snapshots(storedFiles()), found -> !found.isEmpty());
+        var backup = directory.resolve("backup");
+        assertThat(
+                        kaptan(
+                                new BackupCommand(),
+                                "--data-dir",
+                                directory.toString(),
+                                backup.toString()))
+                .isZero();
+
+        var texts = new HashMap<Path, String>();
+        storedFiles().forEach(file -> texts.put(file, text(file)));
+        texts.values().removeIf(String::isEmpty);
+        var files = List.copyOf(texts.keySet());
+        assertThat(files.stream().filter(file -> texts.get(file).contains("everybody may read")))
+                .as("files with objects, so that the search can find something")
+                .contains(backup)
+                .containsAll(snapshots(files))
+                .hasSizeGreaterThan(snapshots(files).size() + 1);
+        String encoded =
+                Base64.getEncoder().encodeToString(PASSWORD.getBytes(StandardCharsets.UTF_8));
+        assertThat(files)
+                .allSatisfy(file -> {
+                    assertThat(texts.get(file).contains(PASSWORD)).as(file.toString()).isFalse();
+                    assertThat(texts.get(file).contains(encoded)).as(file.toString()).isFalse();
+                });
+        assertThat(read("login")).isEqualTo(PASSWORD);
+    }
+
+    @Test
+    void aNewKeyTakesOverWhileTheClusterRuns() throws IOException {
+        create("old");
+        var before = EncryptionConfigEditor.in(Files.readString(pki.encryptionKeys()));
+        assertThat(kaptan(new SecretsCommand(), "rotate", "--data-dir", directory.toString()))
+                .isZero();
+        assertThat(kaptan(new SecretsCommand(), "forget", "--data-dir", directory.toString()))
+                .isZero();
+        var after = EncryptionConfigEditor.in(Files.readString(pki.encryptionKeys()));
+
+        assertThat(after).hasSize(1).doesNotContainAnyElementsOf(before);
+        assertThat(BackupEncryptionKeys.of(store.store().local().view())).isEqualTo(after);
+        assertThat(read("old")).isEqualTo(PASSWORD);
+        create("later");
+        assertThat(BackupEncryptionKeys.of(store.store().local().view())).isEqualTo(after);
+        assertThat(kaptan(new SecretsCommand(), "keys", "--data-dir", directory.toString()))
+                .isZero();
+    }
+}

@@ -1,0 +1,92 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.cli.config.ServiceArguments;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Upstream's own controller manager, with an account for each controller, and its scheduler work on
+ * Kaptan's API server as Kaptan's do.
+ */
+@Tag("proof")
+@EnabledIf(
+        value = "dev.kaptan.cli.cluster.UpstreamProcess#installed",
+        disabledReason = "needs Kubernetes' programs; tools/install-test-tools installs them")
+class UpstreamControllersTest {
+
+    private static final String BIND = "--bind-address=127.0.0.1";
+
+    @TempDir static Path directory;
+    private static InMemoryCluster cluster;
+    private static InMemoryConformanceRun run;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster =
+                new InMemoryCluster(
+                        directory,
+                        new ShellScript(),
+                        (server, kubeconfig) -> {},
+                        UpstreamControllersTest::deciders);
+        run = new InMemoryConformanceRun(cluster, sentences());
+    }
+
+    private static List<AutoCloseable> deciders(ServiceArguments arguments) throws Exception {
+        var pki = arguments.pki();
+        var ports = FreePorts.find(1);
+        return List.of(
+                UpstreamProcess.start(
+                        directory,
+                        "kube-controller-manager",
+                        List.of(
+                                "--kubeconfig=" + pki.kubeconfig("controller-manager.conf"),
+                                "--service-account-private-key-file=" + pki.file("sa.key"),
+                                "--root-ca-file=" + pki.file("ca.crt"),
+                                "--use-service-account-credentials",
+                                "--allocate-node-cidrs",
+                                "--cluster-cidr=10.244.0.0/16",
+                                "--flex-volume-plugin-dir=" + directory.resolve("flex"),
+                                "--leader-elect=false",
+                                "--secure-port=" + ports.api(),
+                                BIND)),
+                UpstreamProcess.start(
+                        directory,
+                        "kube-scheduler",
+                        List.of(
+                                "--kubeconfig=" + pki.kubeconfig("scheduler.conf"),
+                                "--leader-elect=false",
+                                "--secure-port=" + ports.state(),
+                                BIND)));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        run.close();
+        cluster.close();
+    }
+
+    static List<String> sentences() {
+        return ConformanceTest.sentences().stream()
+                .filter(each ->
+                        each.startsWith("[sig-apps]")
+                                || each.startsWith("[sig-scheduling]")
+                                || each.contains("ResourceQuota")
+                                || each.contains("Garbage collector")
+                                || each.contains("namespace is deleted"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("sentences")
+    void passes(String sentence) throws Throwable {
+        run.requirePassed(sentence);
+    }
+}

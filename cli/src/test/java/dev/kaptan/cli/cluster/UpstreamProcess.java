@@ -1,0 +1,54 @@
+package dev.kaptan.cli.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** One of Kubernetes' own programs, as {@code tools/install-test-tools} leaves them. */
+final class UpstreamProcess implements AutoCloseable {
+
+    private final Process process;
+
+    private UpstreamProcess(Process process) {
+        this.process = process;
+    }
+
+    static boolean installed() {
+        return Files.isExecutable(binary("kube-apiserver"));
+    }
+
+    private static Path binary(String name) {
+        var folder =
+                Optional.ofNullable(System.getenv("KAPTAN_KUBERNETES"))
+                        .orElse("/usr/local/lib/kaptan-test/kubernetes");
+        return Path.of(folder, "bin", name);
+    }
+
+    /**
+     * @param directory gets its log
+     */
+    static UpstreamProcess start(Path directory, String name, List<String> arguments)
+            throws IOException {
+        var words = new ArrayList<>(List.of(binary(name).toString()));
+        words.addAll(arguments);
+        return new UpstreamProcess(
+                new ProcessBuilder(words)
+                        .redirectErrorStream(true)
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(
+                                        directory.resolve(name + ".log").toFile()))
+                        .start());
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        process.destroy();
+        if (!process.waitFor(10, TimeUnit.SECONDS)) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package dev.kaptan.cli.config;
+
+import dev.kaptan.cli.cluster.ControlPlaneExpansion;
+import dev.kaptan.cli.command.RunCommand;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.join.ControlPlaneConfig;
+import dev.kaptan.cli.join.ControlPlaneJoinData;
+import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.pki.ControlPlaneKeys;
+import dev.kaptan.state.client.StoreEndpoints;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+
+/** How a machine's services differ where other machines serve the cluster, too. */
+class ControlPlaneOptionsTest {
+
+    private static final ControlPlaneConfig SECOND =
+            new ControlPlaneConfig(
+                    "192.0.2.2",
+                    6443,
+                    "second",
+                    "10.244.0.0/16",
+                    "kaptan",
+                    List.of(URI.create("https://192.0.2.1:2379")),
+                    true);
+
+    @TempDir Path directory;
+
+    private ClusterOptions options(
+            int members, @Nullable StoreEndpoints etcd, @Nullable String address) {
+        return new ClusterOptions(
+                directory,
+                6443,
+                2379,
+                members,
+                1,
+                new NodeEngine.Simulated(),
+                ServiceNetwork.USUAL,
+                etcd,
+                address,
+                null,
+                false);
+    }
+
+    @Test
+    void theMachineRemembersItsControlPlane() throws IOException {
+        assertThat(ControlPlaneConfig.read(directory)).isNull();
+        SECOND.write(directory);
+        assertThat(ControlPlaneConfig.read(directory)).isEqualTo(SECOND);
+        SECOND.joined(List.of()).write(directory);
+        assertThat(ControlPlaneConfig.read(directory)).isEqualTo(SECOND.joined(List.of()));
+        assertThatThrownBy(() -> ControlPlaneConfig.refuse(directory, "the store cannot run alone"))
+                .hasMessageStartingWith("the store cannot run alone: other machines");
+    }
+
+    /** Its keys alone would start a cluster apart, with the CA of the other one. */
+    @Test
+    void aMachineThatDiedWhileItJoinedDoesNotStart() throws IOException {
+        var blocked = Files.createDirectories(directory.resolve("control-plane.new/full"));
+        var invitation = new ControlPlaneJoinData(SECOND, new ControlPlaneKeys(Map.of()), "10.96.0.0/16");
+        assertThatThrownBy(() -> invitation.keep(directory)).isInstanceOf(IOException.class);
+        assertThat(directory.resolve("pki/ca.key")).exists();
+        var run = new RunCommand();
+        new CommandLine(run).parseArgs("--data-dir", directory.toString());
+        assertThatThrownBy(run::call).hasMessageContaining("interrupted");
+
+        Files.delete(blocked);
+        Files.delete(blocked.getParent());
+        invitation.keep(directory);
+        assertThat(ControlPlaneConfig.read(directory)).isEqualTo(SECOND);
+    }
+
+    @Test
+    void theMemberOfTheStoreIsReachedByOtherMachines() {
+        var options = options(1, null, "192.0.2.2").with(SECOND);
+        var arguments = new ServiceArguments(options, new ClusterPki(directory, Clock.systemUTC()));
+        var member = options.storeMembers().getFirst();
+        assertThat(arguments.state(member, "", false))
+                .contains(
+                        "--kaptan.state.name=second",
+                        "--kaptan.state.peer-listen=192.0.2.2:2380",
+                        "--kaptan.state.advertise-client-urls=https://192.0.2.2:2379",
+                        "--kaptan.state.in-process-name=store-2379");
+        assertThat(arguments.gateway())
+                .contains("--kaptan.gateway.store.endpoints=inproc://store-2379");
+        assertThat(arguments.scheduler()).contains("--kaptan.scheduler.leader-elect=true");
+        assertThat(arguments.controllers()).contains("--kaptan.controller.leader-elect=true");
+        assertThat(options.nodeNames()).containsExactly("second");
+    }
+
+    @Test
+    void whatCannotBeSharedSaysWhatToDo() {
+        assertThatThrownBy(() -> ControlPlaneExpansion.of(options(1, null, null)))
+                .hasMessageContaining("--apiserver-advertise-address");
+        assertThatThrownBy(() -> ControlPlaneExpansion.of(options(3, null, "192.0.2.1")))
+                .hasMessageContaining("without --state-members");
+        var etcd = new StoreEndpoints(List.of(URI.create("http://192.0.2.9:2379")), null);
+        assertThatThrownBy(() -> ControlPlaneExpansion.of(options(1, etcd, "192.0.2.1")))
+                .hasMessageContaining("an etcd of yours");
+        assertThatThrownBy(() -> options(3, null, "192.0.2.2").with(SECOND))
+                .hasMessageContaining("leave --state-members away");
+    }
+
+    @Test
+    void theClusterOfOneMachineCanBeShared() throws IOException {
+        assertThat(ControlPlaneExpansion.of(options(1, null, "192.0.2.1")))
+                .isEqualTo(
+                        new ControlPlaneConfig(
+                                "192.0.2.1",
+                                6443,
+                                null,
+                                "10.244.0.0/16",
+                                "kaptan",
+                                List.of(),
+                                false));
+    }
+}

@@ -1,0 +1,66 @@
+package dev.kaptan.cli.config;
+
+import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.runtime.host.CidrClaims;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+class ServiceCidrAllocatorTest {
+
+    @TempDir Path directory;
+
+    private ServiceCidrAllocator of(String cluster) {
+        var claims = new CidrClaims(directory.resolve("claims/service-ranges"));
+        return new ServiceCidrAllocator(directory.resolve(cluster), claims);
+    }
+
+    @Test
+    void everyNewClusterHasANetworkOfItsOwnAndKeepsIt() {
+        var first = of("a").choose(null);
+        var second = of("b").choose(null);
+        assertThat(second.ranges()).doesNotContainAnyElementsOf(first.ranges());
+        assertThat(of("a").choose(null)).isEqualTo(first);
+        assertThat(of("b").choose(null)).isEqualTo(second);
+        assertThat(directory.resolve("b/run/progress")).doesNotExist();
+    }
+
+    @Test
+    void aRemovedClusterGivesItsNetworkToTheNext() throws Exception {
+        var first = of("a").choose(null);
+        assertThat(of("a").release()).isEqualTo(first.ranges());
+        assertThat(of("a").release()).isEmpty();
+        assertThat(directory.resolve("claims")).doesNotExist();
+        assertThat(of("b").choose(null)).isEqualTo(first);
+    }
+
+    /** Its certificates, its Services and the environment of its Pods have the addresses. */
+    @Test
+    void clustersOfBeforeThereWasAChoiceStayWhereTheyWere() throws Exception {
+        Files.createDirectories(directory.resolve("a/state/log"));
+        Files.createDirectories(directory.resolve("b/pki"));
+        Files.createFile(directory.resolve("b/pki/ca.crt"));
+        assertThat(of("a").choose(null)).isEqualTo(ServiceNetwork.USUAL);
+        assertThat(directory.resolve("a/run/progress")).doesNotExist();
+        assertThat(of("b").choose(null)).isEqualTo(ServiceNetwork.USUAL);
+        assertThat(directory.resolve("b/run/progress"))
+                .content()
+                .contains("10.96.0.0/16")
+                .contains("./kaptan reset");
+        assertThat(of("b").release()).as("what the first still needs").isEmpty();
+    }
+
+    @Test
+    void aRestoredClusterHasTheNetworkOfItsBackup() throws Exception {
+        var before = of("a").choose(null);
+        var backup = ServiceNetwork.from(Ipv4.parse("10.120.0.0"));
+        assertThat(of("a").release()).isEqualTo(before.ranges());
+        assertThat(of("a").keep(backup)).isTrue();
+        assertThat(of("a").choose(null)).isEqualTo(backup);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.kaptan.cli.datadir;
+
+import dev.kaptan.cli.startup.StartupException;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+class DataDirectoryTest {
+
+    @TempDir Path directory;
+
+    @Test
+    void belongsToOneClusterAtATime() throws Exception {
+        try (var first = DataDirectory.open(directory)) {
+            assertThatThrownBy(() -> DataDirectory.open(first.path()))
+                    .isInstanceOf(StartupException.class)
+                    .hasMessage(
+                            "another kaptan runs on %s: stop it first, or choose another"
+                                    + " --data-dir",
+                            directory);
+        }
+        try (var next = DataDirectory.open(directory)) {
+            assertThat(next.path()).isEqualTo(directory);
+        }
+    }
+
+    @Test
+    void saysWhatToDoWhereItCannotBeWritten() throws Exception {
+        var file = Files.createFile(directory.resolve("file"));
+        assertThatThrownBy(() -> DataDirectory.open(file.resolve("data")))
+                .isInstanceOf(StartupException.class)
+                .hasMessageStartingWith("the data directory " + file.resolve("data"))
+                .hasMessageEndingWith("make it writable, or choose another --data-dir");
+    }
+}

@@ -1,0 +1,162 @@
+package dev.kaptan.cli.engine;
+
+import dev.kaptan.cli.startup.StartupException;
+import dev.kaptan.runtime.address.Cidr;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+class EngineSelectorTest {
+
+    @TempDir private Path directory;
+
+    private NodeEngine choose(@Nullable String wanted, @Nullable String host, boolean root) {
+        var socket = directory.resolve("docker.sock");
+        return choice(directory.resolve("data"), wanted, host, socket, root).choose();
+    }
+
+    /** Takes no range of the machine that runs the test. */
+    private static EngineSelector choice(
+            Path data, @Nullable String wanted, @Nullable String host, Path socket, boolean root) {
+        var range = Cidr.parse("10.244.0.0/16");
+        return new EngineSelector(data, wanted, host, socket, root, engine -> range);
+    }
+
+    private NodeEngine docker() {
+        return new NodeEngine.Docker("unix://" + directory.resolve("docker.sock"));
+    }
+
+    private ServerSocketChannel dockerAnswers() throws IOException {
+        return ServerSocketChannel.open(StandardProtocolFamily.UNIX)
+                .bind(UnixDomainSocketAddress.of(directory.resolve("docker.sock")));
+    }
+
+    private void runPodOn(String engineFile) throws IOException {
+        Files.createDirectories(directory.resolve("data/nodes/node-1/pods/uid"));
+        var file = directory.resolve("data").resolve(engineFile);
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, "");
+    }
+
+    @Test
+    void dockerComesFirstWhereItAnswers() throws IOException {
+        try (var engine = dockerAnswers()) {
+            assertThat(choose(null, null, true)).isEqualTo(docker());
+        }
+        assertThat(choose(null, null, true)).isInstanceOf(NodeEngine.Embedded.class);
+    }
+
+    @Test
+    void aNewClusterHasNoPodsWhateverItsDirectoryIsCalled() throws IOException {
+        var data = Files.createDirectories(directory.resolve("pods/data"));
+        var socket = directory.resolve("docker.sock");
+        assertThat(choice(data, null, null, socket, true).choose())
+                .isInstanceOf(NodeEngine.Embedded.class);
+    }
+
+    @Test
+    void onlyRootHasAnEngineOfItsOwn() {
+        assertThat(choose(null, null, false)).isEqualTo(docker());
+    }
+
+    @Test
+    void whatIsAskedForIsTaken() {
+        assertThat(choose(null, "tcp://h:1", true)).isEqualTo(new NodeEngine.Docker("tcp://h:1"));
+        assertThat(choose("unix:///x", "tcp://h:1", true))
+                .isEqualTo(new NodeEngine.Docker("unix:///x"));
+        assertThat(choose("docker", null, true)).isEqualTo(docker());
+        assertThat(choose("embedded", "tcp://h:1", true)).isInstanceOf(NodeEngine.Embedded.class);
+        assertThatThrownBy(() -> choose("podman", null, true))
+                .hasMessageContaining("--engine must be docker, embedded, simulated or an address");
+    }
+
+    /** Its programs could not be fetched, for example. */
+    @Test
+    void anEngineThatWasNamedStaysAlthoughItNeverStarted() throws IOException {
+        try (var engine = dockerAnswers()) {
+            choose("embedded", null, true);
+            assertThat(choose(null, null, true)).isInstanceOf(NodeEngine.Embedded.class);
+            assertThat(choose(null, "tcp://h:1", true)).isInstanceOf(NodeEngine.Embedded.class);
+
+            assertThat(choose("docker", null, true)).isEqualTo(docker());
+            new DockerHostFile(directory.resolve("data")).write((NodeEngine.Docker) docker());
+            assertThat(choose(null, null, true)).isEqualTo(docker());
+        }
+    }
+
+    @Test
+    void aSimulatedClusterStaysOneWhileItHasPods() throws IOException {
+        assertThat(choose("simulated", null, true)).isInstanceOf(NodeEngine.Simulated.class);
+        runPodOn("lock");
+        try (var engine = dockerAnswers()) {
+            assertThat(choose(null, "tcp://h:1", true)).isInstanceOf(NodeEngine.Simulated.class);
+            assertThatThrownBy(() -> choose("docker", null, true))
+                    .isInstanceOf(StartupException.class)
+                    .hasMessageContaining("on simulated nodes");
+            Files.delete(directory.resolve("data/nodes/node-1/pods/uid"));
+            Files.delete(directory.resolve("data/nodes/node-1/pods"));
+            assertThat(choose("docker", null, true)).isEqualTo(docker());
+            assertThat(choose(null, null, true)).isEqualTo(docker());
+        }
+    }
+
+    @Test
+    void podsOnDockerWaitForIt() throws IOException {
+        runPodOn("lock");
+        assertThat(choose(null, null, true)).isEqualTo(docker());
+        assertThatThrownBy(() -> choose("simulated", null, true))
+                .isInstanceOf(StartupException.class)
+                .hasMessageContaining("on Docker");
+        assertThatThrownBy(() -> choose("embedded", null, true))
+                .isInstanceOf(StartupException.class)
+                .hasMessageContaining("on Docker");
+    }
+
+    /** Else they would run twice, and a reset would leave them. */
+    @Test
+    void podsStayOnTheDockerEngineThatWasNamedOnce() throws IOException {
+        var named = new NodeEngine.Docker("unix:///rootless.sock");
+        runPodOn("lock");
+        new DockerHostFile(directory.resolve("data")).write(named);
+        try (var engine = dockerAnswers()) {
+            assertThat(choose(null, null, true)).isEqualTo(named);
+            assertThat(choose("docker", "tcp://h:1", true)).isEqualTo(named);
+            assertThat(choose(named.host(), null, true)).isEqualTo(named);
+            assertThatThrownBy(() -> choose("tcp://h:1", null, true))
+                    .isInstanceOf(StartupException.class)
+                    .hasMessageContaining("on the Docker engine at unix:///rootless.sock");
+        }
+    }
+
+    /** As after a restart of the machine, when both are started at a time. */
+    @Test
+    void aClusterWithoutPodsWaitsForTheDockerThatItHadToo() throws IOException {
+        var data = Files.createDirectories(directory.resolve("data"));
+        new DockerHostFile(data).write((NodeEngine.Docker) docker());
+        assertThat(choose(null, null, true)).isEqualTo(docker());
+        assertThat(choose(null, "tcp://h:1", true)).isEqualTo(new NodeEngine.Docker("tcp://h:1"));
+        assertThat(choose("embedded", null, true)).isInstanceOf(NodeEngine.Embedded.class);
+    }
+
+    @Test
+    void podsOnAnEmbeddedEngineStayThereWhenDockerComes() throws IOException {
+        runPodOn("engine/config.toml");
+        try (var engine = dockerAnswers()) {
+            assertThat(choose(null, "tcp://h:1", true)).isInstanceOf(NodeEngine.Embedded.class);
+            assertThatThrownBy(() -> choose("docker", null, true))
+                    .isInstanceOf(StartupException.class)
+                    .hasMessageContaining("on an embedded engine");
+        }
+    }
+}

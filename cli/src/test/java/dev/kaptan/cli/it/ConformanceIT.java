@@ -1,0 +1,45 @@
+package dev.kaptan.cli.it;
+
+import dev.kaptan.cli.cluster.ConformanceRun;
+import dev.kaptan.conformance.ConformanceSuite;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.nio.file.Files;
+
+/**
+ * Tests of Kubernetes' conformance list whose containers need users, files and networks of their
+ * own, on two nodes.
+ */
+@Tag("proof")
+@NeedsEngine
+class ConformanceIT {
+
+    private static final int AT_A_TIME = 4;
+
+    @AutoClose private static TestCluster cluster;
+    @AutoClose private static KubernetesClient client;
+    private static ConformanceRun run;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = TestCluster.up(2);
+        var config = Config.fromKubeconfig(Files.readString(cluster.kubeconfig()));
+        client = new KubernetesClientBuilder().withConfig(config).build();
+        run = new ConformanceRun(client, ConformanceSuite.containerSentences(), AT_A_TIME);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.kaptan.conformance.ConformanceSuite#containerSentences")
+    void passes(String sentence) throws Throwable {
+        run.require(sentence);
+    }
+}

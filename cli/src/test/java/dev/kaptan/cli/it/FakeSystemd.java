@@ -1,0 +1,84 @@
+package dev.kaptan.cli.it;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * Takes {@code systemctl}'s place for the launcher, and starts a unit as systemd would: without the
+ * environment of any user.
+ */
+record FakeSystemd(Path directory) {
+
+    private static final Duration START = Duration.ofMinutes(10);
+
+    static FakeSystemd in(Path directory) {
+        try {
+            Files.createDirectories(directory.resolve("units"));
+            var program = directory.resolve("systemctl");
+            Files.writeString(program, "#!/bin/sh\necho \"$@\" >>\"$0.calls\"\n");
+            Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+            return new FakeSystemd(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** For the launcher. */
+    Map<String, String> environment() {
+        return Map.of(
+                "KAPTAN_UNITS",
+                directory.resolve("units").toString(),
+                "PATH",
+                directory + ":" + System.getenv("PATH"));
+    }
+
+    /** What was asked of it so far. */
+    String calls() throws IOException {
+        return Files.readString(directory.resolve("systemctl.calls"));
+    }
+
+    /** The only unit that there is. */
+    String unit() throws IOException {
+        return Files.readString(file());
+    }
+
+    boolean hasUnit() throws IOException {
+        try (var units = Files.list(directory.resolve("units"))) {
+            return units.findAny().isPresent();
+        }
+    }
+
+    Path file() throws IOException {
+        try (var units = Files.list(directory.resolve("units"))) {
+            return units.findAny().orElseThrow();
+        }
+    }
+
+    String setting(String name) throws IOException {
+        return unit().lines()
+                .filter(line -> line.startsWith(name + "="))
+                .map(line -> line.substring(name.length() + 1))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    ExternalCommand.Result start() throws IOException {
+        var script =
+                "set -a; . '%s'; set +a; exec %s"
+                        .formatted(setting("EnvironmentFile").substring(1), setting("ExecStart"));
+        return ExternalCommand.of(
+                        "env",
+                        "-i",
+                        "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin",
+                        "sh",
+                        "-c",
+                        script)
+                .in(Path.of("/"))
+                .run(START);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.kaptan.cli.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * What a cluster says of the Helm chart's objects, with the chart's own numbers of everything. Its
+ * nodes are simulated, so none of the services runs: {@link HelmIT} does that.
+ */
+@Tag("proof")
+@NeedsEngine
+@EnabledIf(
+        value = "dev.kaptan.cli.it.ExternalTools#helmInstalled",
+        disabledReason = "needs helm 3 or newer; tools/install-test-tools installs it")
+class HelmChartAdmissionIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private static final String NAMESPACE =
+            """
+            apiVersion: v1
+            kind: Namespace
+            metadata:
+              name: inside
+              labels:
+                pod-security.kubernetes.io/enforce: restricted
+                pod-security.kubernetes.io/warn: restricted
+            """;
+
+    @Test
+    void aNamespaceThatEnforcesTheRestrictedLevelTakesAllPods() {
+        try (var cluster = TestCluster.up(1, "--engine", "simulated")) {
+            cluster.apply(NAMESPACE).orThrow();
+            var installed = helm(cluster, "install", "inner", "helm/kaptan");
+            installed.orThrow();
+            assertThat(installed.all()).doesNotContain("would violate PodSecurity");
+            // three members, two API servers, schedulers and controllers each, a node and the Job
+            TestCluster.eventually(
+                    "all Pods are there",
+                    PATIENCE,
+                    () ->
+                            cluster.get(
+                                    "get",
+                                    "pods",
+                                    "--namespace=inside",
+                                    "-o",
+                                    "jsonpath={.items[*].metadata.name}"),
+                    names -> names.split(" ").length == 11);
+            helm(cluster, "upgrade", "inner", "helm/kaptan", "--set=loggingFormat=json").orThrow();
+        }
+    }
+
+    private static ExternalCommand.Result helm(TestCluster cluster, String... words) {
+        var all = new String[words.length + 1];
+        all[0] = ExternalTools.helm();
+        System.arraycopy(words, 0, all, 1, words.length);
+        var settings =
+                Map.of("KUBECONFIG", cluster.kubeconfig().toString(), "HELM_NAMESPACE", "inside");
+        return ExternalCommand.of(all).in(TestCluster.ROOT).with(settings).run(PATIENCE);
+    }
+}

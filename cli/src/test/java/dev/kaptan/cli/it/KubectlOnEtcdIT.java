@@ -1,0 +1,17 @@
+package dev.kaptan.cli.it;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+/** The gateway notices no difference: the same scenario on a real etcd 3.5 over mutual TLS. */
+@Tag("proof")
+@NeedsEngine
+@EnabledIf(
+        value = "dev.kaptan.cli.it.RealEtcd#installed",
+        disabledReason = "needs etcd 3.5; tools/install-test-tools installs it")
+class KubectlOnEtcdIT extends KubectlScenario {
+
+    KubectlOnEtcdIT() {
+        super(StoreBackend.ETCD);
+    }
+}

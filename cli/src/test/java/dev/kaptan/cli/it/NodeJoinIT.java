@@ -1,0 +1,180 @@
+package dev.kaptan.cli.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * The lines of the runbook on two machines, from the token to the farewell, in one network or two.
+ */
+@Tag("proof")
+@EnabledIf("machinesCanBeMade")
+class NodeJoinIT {
+
+    /** A node's grace period is 50 seconds; the rest is for machines that are busy. */
+    private static final Duration LONG = Duration.ofMinutes(4);
+
+    private static final Pattern GREETING = Pattern.compile("Hello from ([a-z0-9-]+)");
+
+    @TempDir Path scratch;
+
+    static boolean machinesCanBeMade() {
+        return SimulatedHost.canBeMade() && ExternalTools.kubectlInstalled();
+    }
+
+    @Test
+    void twoMachinesServeOneCluster() {
+        try (var first = new SimulatedHost("first", "192.0.2.1", scratch.resolve("1"));
+                var second = new SimulatedHost("second", "192.0.2.2", scratch.resolve("2"))) {
+            first.wireTo(second);
+            first.kaptan(
+                    "up", "--engine", "embedded", "--apiserver-advertise-address", first.address());
+            join(first, second);
+
+            first.kubectl(
+                    "create", "deployment", "hello", "--image=kaptan.dev/hello:1", "--replicas=4");
+            first.kubectl("expose", "deployment", "hello", "--port=80");
+            first.kubectl("rollout", "status", "deployment", "hello", "--timeout=4m");
+            assertThat(pods(first, "node-1")).hasSize(2);
+            assertThat(pods(first, second.name())).hasSize(2);
+            awaitAnswers(first, first, pods(first, ""));
+            awaitAnswers(first, second, pods(first, ""));
+            assertThat(first.kubectl("logs", pods(first, second.name()).iterator().next()))
+                    .contains("GET /");
+
+            var before = pods(first, "");
+            second.kaptan("down");
+            second.kaptan("join");
+            awaitReady(first, second, "True");
+            assertThat(pods(first, "")).isEqualTo(before);
+
+            second.cutOff();
+            awaitReady(first, second, "Unknown");
+            awaitAnswers(first, first, pods(first, "node-1"));
+            second.connectAgain(first);
+            awaitReady(first, second, "True");
+
+            first.kubectl("drain", second.name(), "--ignore-daemonsets");
+            first.kubectl("rollout", "status", "deployment", "hello", "--timeout=4m");
+            assertThat(pods(first, "node-1")).hasSize(4);
+            first.kubectl("delete", "node", second.name());
+        }
+    }
+
+    /** VXLAN leads through the router, which knows of no Pods, as soon as the cluster wants it. */
+    @Test
+    void aRouterMayBeBetweenMachines() {
+        try (var network = new SimulatedRouter();
+                var first = new SimulatedHost("first", "192.0.2.1", scratch.resolve("1"));
+                var second = new SimulatedHost("second", "198.51.100.1", scratch.resolve("2"))) {
+            first.plugInto(network);
+            second.plugInto(network);
+            first.kaptan(
+                    "up",
+                    "--engine",
+                    "embedded",
+                    "--apiserver-advertise-address",
+                    first.address(),
+                    "--pod-network",
+                    "routes");
+            join(first, second);
+            first.kubectl(
+                    "create", "deployment", "hello", "--image=kaptan.dev/hello:1", "--replicas=4");
+            first.kubectl("expose", "deployment", "hello", "--port=80");
+            first.kubectl("rollout", "status", "deployment", "hello", "--timeout=4m");
+            TestCluster.eventually(
+                    "the node tells that it needs more than routes",
+                    LONG,
+                    () -> first.kubectl("get", "events", "-A", "-o", "jsonpath={..reason}"),
+                    reasons -> reasons.contains("UnreachablePods"));
+
+            first.kubectl(
+                    "annotate", "--overwrite", "ns", "kube-system", "kaptan.dev/pod-network=auto");
+            awaitAnswers(first, first, pods(first, ""));
+            awaitAnswers(first, second, pods(first, ""));
+
+            second.kaptan("down");
+            second.kaptan("join");
+            awaitAnswers(first, second, pods(first, ""));
+
+            var address = podAddress(first, second);
+            assertThat(first.reachesBy("kaptan_", address)).isTrue();
+            second.kaptan("reset");
+            first.kubectl("delete", "node", second.name());
+            TestCluster.eventually(
+                    "the way to a node that is gone",
+                    LONG,
+                    () -> first.reachesBy("kaptan_", address),
+                    way -> !way);
+        }
+    }
+
+    private static String podAddress(SimulatedHost server, SimulatedHost node) {
+        return server.kubectl(
+                "get",
+                "pods",
+                "--field-selector=spec.nodeName=" + node.name(),
+                "-o",
+                "jsonpath={.items[0].status.podIP}");
+    }
+
+    /** Runs the line that the first machine prints on the second. */
+    private static void join(SimulatedHost first, SimulatedHost second) {
+        var printed = first.kaptan("token", "create");
+        var line = printed.lines().filter(each -> each.startsWith("./kaptan join ")).findFirst();
+        // Docker's containers are in this machine's network.
+        var words = (line.orElseThrow().strip() + " --engine embedded").split(" ");
+        second.kaptan("join", Arrays.copyOfRange(words, 2, words.length));
+        awaitReady(first, second, "True");
+    }
+
+    private static void awaitReady(SimulatedHost server, SimulatedHost node, String status) {
+        var condition = "jsonpath={.status.conditions[?(@.type==\"Ready\")].status}";
+        TestCluster.eventually(
+                node.name() + " is ready: " + status,
+                LONG,
+                () -> server.kubectl("get", "node", node.name(), "-o", condition),
+                status::equals);
+    }
+
+    /** Waits until these Pods answer at the Service's address on a machine, and nobody else. */
+    private static void awaitAnswers(SimulatedHost server, SimulatedHost client, Set<String> pods) {
+        var address = server.kubectl("get", "service", "hello", "-o", "jsonpath={.spec.clusterIP}");
+        TestCluster.eventually(
+                "answers on " + client.name(), LONG, () -> answers(client, address), pods::equals);
+    }
+
+    private static Set<String> answers(SimulatedHost client, String address) {
+        var names = new TreeSet<String>();
+        for (int i = 0; i < 30; i++) {
+            var greeting = GREETING.matcher(client.page(address));
+            names.add(greeting.find() ? greeting.group(1) : "nobody");
+        }
+        return names;
+    }
+
+    /**
+     * @param node empty for all
+     */
+    private static Set<String> pods(SimulatedHost server, String node) {
+        var selector = node.isEmpty() ? "" : ",spec.nodeName=" + node;
+        var names =
+                server.kubectl(
+                        "get",
+                        "pods",
+                        "--field-selector=status.phase=Running" + selector,
+                        "-o",
+                        "jsonpath={.items[*].metadata.name}");
+        return new TreeSet<>(Arrays.asList(names.split(" ")));
+    }
+}

@@ -1,0 +1,101 @@
+package dev.kaptan.cli.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+
+/** A cluster with real containers that rests, and what ends or wakes it. */
+@Tag("proof")
+@NeedsEngine
+class PauseIT {
+
+    private static final String RUNNING = "Running";
+    private static TestCluster cluster;
+    private static String uid;
+
+    @BeforeAll
+    static void start() {
+        cluster = TestCluster.up(1);
+        cluster.get("run", "web", "--image=kaptan.dev/hello:1");
+        cluster.get("wait", "--for=condition=Ready", "pod/web", "--timeout=150s");
+        uid = cluster.get("get", "pod", "web", "-o", "jsonpath={.metadata.uid}");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    /** How many containers of the Pod are paused, of the two that it has. */
+    private static long paused() {
+        return TestCluster.docker("ps", "--filter", "status=paused", "--format", "{{.Names}}")
+                .lines()
+                .filter(name -> name.contains("_web_default_" + uid))
+                .count();
+    }
+
+    private static String pod() {
+        return cluster.get(
+                "get",
+                "pod",
+                "web",
+                "-o",
+                "jsonpath={.metadata.uid} {.status.phase}"
+                        + " {.status.containerStatuses[0].restartCount}");
+    }
+
+    private static void awaitReady() {
+        TestCluster.eventually(
+                "a ready Pod",
+                Duration.ofMinutes(2),
+                () ->
+                        cluster.kubectl(
+                                        "get",
+                                        "pod",
+                                        "web",
+                                        "-o",
+                                        "jsonpath={.status.containerStatuses[0].ready}")
+                                .output()
+                                .equals("true"));
+    }
+
+    @Test
+    void containersRestAndGoOnAsTheyWere() {
+        var before = pod();
+        assertThat(before).contains(RUNNING);
+
+        cluster.launcher("pause").orThrow();
+        assertThat(paused()).isEqualTo(2);
+        for (var command : new String[] {"snapshot", "backup", "secrets", "ui"}) {
+            var words =
+                    switch (command) {
+                        case "snapshot" -> cluster.launcher("snapshot", "save", "x");
+                        case "backup" -> cluster.launcher("backup", "/dev/null");
+                        case "secrets" -> cluster.launcher("secrets", "keys");
+                        default -> cluster.launcher(command);
+                    };
+            assertThat(words.errors()).as(command).contains("Kaptan is paused: ./kaptan resume");
+        }
+        cluster.launcher("resume").orThrow();
+        assertThat(paused()).isZero();
+        awaitReady();
+        assertThat(pod()).as("the same Pod without a restart").isEqualTo(before);
+
+        cluster.launcher("pause").orThrow();
+        cluster.killHard();
+        assertThat(paused()).as("nobody is there to wake them").isEqualTo(2);
+        cluster.start();
+        assertThat(paused()).isZero();
+        awaitReady();
+        assertThat(pod()).as("the same Pod after a kill").isEqualTo(before);
+
+        cluster.launcher("pause").orThrow();
+        assertThat(cluster.launcher("down").orThrow()).contains("Kaptan has stopped");
+        assertThat(paused()).as("containers of a stopped cluster keep running").isZero();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.kaptan.cli.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** The machine loses its power, and starts again with nothing but its disk. */
+@Tag("proof")
+@NeedsEngine
+class RebootIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    @TempDir Path directory;
+
+    @Test
+    void aClusterComesBackByItselfFromItsDataDirectoryAlone() throws Exception {
+        var systemd = FakeSystemd.in(directory);
+        try (var cluster = TestCluster.up(systemd.environment(), 1)) {
+            cluster.launcher("autostart", "on").orThrow();
+            cluster.get(
+                    "create", "deployment", "web", "--image=kaptan.dev/hello:1", "--replicas=2");
+            cluster.get("expose", "deployment", "web", "--port=80");
+            cluster.get("rollout", "status", "deployment/web", "--timeout=150s");
+            var pods = pods(cluster);
+
+            cluster.killHard();
+            loseWhatIsNotOnTheDisk(cluster);
+            systemd.start().orThrow();
+
+            TestCluster.eventually(
+                    "the Service answers",
+                    PATIENCE,
+                    () ->
+                            cluster.kubectl(
+                                    "get",
+                                    "--raw",
+                                    "/api/v1/namespaces/default/services/web:80/proxy/"),
+                    answer -> answer.output().contains("Hello from web-"));
+            cluster.get("rollout", "status", "deployment/web", "--timeout=150s");
+            assertThat(pods(cluster)).as("the same Pods in new containers").isEqualTo(pods);
+            cluster.launcher("autostart", "off").orThrow();
+            assertThat(systemd.hasUnit()).isFalse();
+        }
+    }
+
+    private static String pods(TestCluster cluster) {
+        return cluster.get("get", "pods", "-o", "jsonpath={.items[*].metadata.uid}");
+    }
+
+    /** Containers, rules of Services, and what a program keeps for as long as it runs. */
+    private static void loseWhatIsNotOnTheDisk(TestCluster cluster) throws IOException {
+        for (var container : cluster.containers(false)) {
+            TestCluster.docker("rm", "-f", container);
+        }
+        var table = "kaptan_%08x".formatted(cluster.dataDirectory().toString().hashCode());
+        for (var family : new String[] {"ip", "inet", "bridge"}) {
+            ExternalCommand.of("nft", "delete", "table", family, table).run(PATIENCE);
+        }
+        TestCluster.delete(cluster.dataDirectory().resolve("run"));
+    }
+}

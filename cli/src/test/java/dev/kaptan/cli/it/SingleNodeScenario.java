@@ -1,0 +1,31 @@
+package dev.kaptan.cli.it;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+
+import java.util.Map;
+
+/** Plays on a cluster of one node of its own, whose store is the subclass's choice. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class SingleNodeScenario {
+
+    private final StoreBackend store;
+    TestCluster cluster;
+
+    SingleNodeScenario(StoreBackend store) {
+        this.store = store;
+    }
+
+    @BeforeAll
+    void start() {
+        cluster = TestCluster.on(store, Map.of(), 1);
+    }
+
+    @AfterAll
+    void stop() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.kaptan.cli.neighbours;
+
+import dev.kaptan.network.proxy.HostAccess;
+import dev.kaptan.network.proxy.LocalHostAccess;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * A network namespace with nothing in it, whose kernel judges the rules. Where none can be made
+ * every rule is taken.
+ */
+final class NetnsHostAccess implements HostAccess, AutoCloseable {
+
+    private final LocalHostAccess commands = new LocalHostAccess();
+    private final String name = "kaptan-odd-" + ProcessHandle.current().pid();
+    private final boolean real =
+            commands.run(List.of("nft", "--version"))
+                    && commands.run(List.of("ip", "netns", "add", name));
+    private final ConcurrentLinkedQueue<String> taken = new ConcurrentLinkedQueue<>();
+
+    NetnsHostAccess() throws InterruptedException {
+        run(List.of("ip", "link", "set", "lo", "up"));
+    }
+
+    @Override
+    public String changeRules(String script) throws IOException, InterruptedException {
+        if (real) {
+            var file = Files.createTempFile("kaptan-odd", ".nft");
+            try {
+                Files.writeString(file, script, StandardCharsets.UTF_8);
+                nft(file);
+            } finally {
+                Files.delete(file);
+            }
+        }
+        taken.add(script);
+        return "";
+    }
+
+    private void nft(Path file) throws IOException, InterruptedException {
+        var process =
+                new ProcessBuilder(inside(List.of("nft", "-f", file.toString())))
+                        .redirectErrorStream(true)
+                        .start();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.waitFor() != 0) {
+            throw new IOException(output);
+        }
+    }
+
+    private List<String> inside(List<String> command) {
+        var words = new ArrayList<>(List.of("ip", "netns", "exec", name));
+        words.addAll(command);
+        return words;
+    }
+
+    @Override
+    public boolean run(List<String> command) throws InterruptedException {
+        return !real || commands.run(inside(command));
+    }
+
+    /** The switches of this machine are not the test's. */
+    @Override
+    public void setSwitch(Path file, boolean on) {}
+
+    /** The transactions that the kernel has accepted. */
+    List<String> scripts() {
+        return List.copyOf(taken);
+    }
+
+    boolean hasRuleFor(String address) {
+        return taken.stream().anyMatch(script -> script.contains(address + " . tcp . 80 "));
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        if (real) {
+            commands.run(List.of("ip", "netns", "delete", name));
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.kaptan.cli.share;
+
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore.Event;
+import dev.kaptan.api.engine.storage.KeyValueStore.Listener;
+import dev.kaptan.api.engine.storage.KeyValueStoreContract;
+import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.etcd.api.AuthEnableRequest;
+import dev.kaptan.etcd.api.AuthGrpc;
+import dev.kaptan.etcd.api.AuthUserAddRequest;
+import dev.kaptan.etcd.api.AuthUserGrantRoleRequest;
+import dev.kaptan.gateway.etcd.EtcdEndpoints;
+import dev.kaptan.gateway.etcd.EtcdStore;
+import dev.kaptan.state.grpc.GrpcSettings;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.node.HistoryRetention;
+import dev.kaptan.state.node.RatisEngine;
+import dev.kaptan.state.node.StateNode;
+import dev.kaptan.state.ratis.RatisSettings;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** The gateway's side of the store in one JVM with the store: the same contract, and one copy. */
+class InProcessStoreTest extends KeyValueStoreContract {
+
+    private static final String NAME = "shared-store-test";
+
+    @TempDir Path folder;
+    private StateNode node;
+
+    @Override
+    protected KeyValueStore create() throws Exception {
+        var log =
+                new RatisSettings(
+                        folder,
+                        "shared",
+                        "one",
+                        List.of(new RatisSettings.Peer("one", "localhost:0")),
+                        8 << 20,
+                        32 << 20,
+                        Duration.ofSeconds(20));
+        var grpc =
+                new GrpcSettings(
+                        new InetSocketAddress("127.0.0.1", 0),
+                        null,
+                        Duration.ofMinutes(10),
+                        GrpcSettings.usualQuota(),
+                        NAME);
+        node =
+                new StateNode(
+                        new RatisEngine(log),
+                        grpc,
+                        new HistoryRetention(Duration.ofMinutes(5), 0, 64 << 20),
+                        () -> "");
+        return client();
+    }
+
+    private static EtcdStore client() {
+        var endpoints = new EtcdEndpoints(List.of(URI.create("inproc://" + NAME)), null);
+        return new EtcdStore(endpoints, Clock.systemUTC(), new SimpleMeterRegistry());
+    }
+
+    @Override
+    protected void compact(KeyValueStore store, long revision) {
+        node.store().execute(new StoreCommand.Compact(revision));
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void readsListsAndWatchesShareTheArraysOfTheStore() throws InterruptedException {
+        try (var store = client()) {
+            var watched = new LinkedBlockingQueue<byte[]>();
+            store.watch("/shared/", 1, valuesTo(watched));
+            store.put("/shared/a", "value".getBytes(UTF_8), 0);
+            var read = store.get("/shared/a").value();
+            assertThat(read).asString(UTF_8).isEqualTo("value");
+            assertThat(store.list("/shared/", null, 0, 0).entries().getFirst().value())
+                    .isSameAs(read);
+            assertThat(watched.poll(60, TimeUnit.SECONDS)).isSameAs(read);
+        }
+    }
+
+    private static Listener valuesTo(LinkedBlockingQueue<byte[]> queue) {
+        return new Listener() {
+            @Override
+            public void events(long revision, List<Event> events) {
+                events.forEach(event -> queue.add(((Event.Put) event).entry().value()));
+            }
+
+            @Override
+            public void progress(long revision) {}
+
+            @Override
+            public void failed(StoreException cause) {}
+        };
+    }
+
+    /** The process that holds the store cannot be kept out of it, and must not lock itself out. */
+    @Test
+    void usersAndRolesOfTheStoreDoNotShutTheGatewayOut() throws InterruptedException {
+        var channel = InProcessChannelBuilder.forName(NAME).build();
+        try (var store = client()) {
+            var auth = AuthGrpc.newBlockingStub(channel);
+            auth.userAdd(
+                    AuthUserAddRequest.newBuilder().setName("root").setPassword("secret").build());
+            auth.userGrantRole(
+                    AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+            auth.authEnable(AuthEnableRequest.getDefaultInstance());
+            store.put("/shared/a", "value".getBytes(UTF_8), 0);
+            assertThat(store.get("/shared/a")).isNotNull();
+        } finally {
+            channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
+        }
+    }
+}

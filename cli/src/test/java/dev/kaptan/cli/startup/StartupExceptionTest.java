@@ -1,0 +1,35 @@
+package dev.kaptan.cli.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class StartupExceptionTest {
+
+    private static String told(Throwable cause) {
+        return StartupException.of("api-gateway", cause).getMessage();
+    }
+
+    @Test
+    void aFileThatCannotBeUsedIsNamed() {
+        var field = new IllegalArgumentException("unknown field \"jwts\"");
+        var file =
+                new IllegalArgumentException("authentication.yaml: " + field.getMessage(), field);
+        var bean =
+                new IllegalStateException(
+                        "Error creating bean 'tokens': " + file.getMessage(), file);
+        assertThat(told(bean))
+                .isEqualTo(
+                        "api-gateway did not start: authentication.yaml: unknown field \"jwts\"");
+    }
+
+    @Test
+    void otherwiseTheInnermostCauseSpeaks() {
+        var port = new java.net.BindException("Address already in use\nand more");
+        assertThat(told(new IllegalArgumentException("no server", port)))
+                .isEqualTo("api-gateway did not start: Address already in use");
+        assertThat(told(new IllegalStateException("wrapped", new InterruptedException())))
+                .isEqualTo("api-gateway did not start: InterruptedException");
+        assertThat(told(null)).isEqualTo("api-gateway did not start: unknown reason");
+    }
+}

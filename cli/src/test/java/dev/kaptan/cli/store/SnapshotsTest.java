@@ -1,0 +1,255 @@
+package dev.kaptan.cli.store;
+
+import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.cli.cluster.InMemoryCluster;
+import dev.kaptan.cli.cluster.LocalCluster;
+import dev.kaptan.cli.command.RestoreCommand;
+import dev.kaptan.cli.command.SecretsCommand;
+import dev.kaptan.cli.command.SnapshotCommand;
+import dev.kaptan.cli.pki.EncryptionKeyFile;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** States of a cluster that are saved and loaded while it runs, and what its clients see of it. */
+class SnapshotsTest {
+
+    @TempDir static Path directory;
+    private static LocalCluster cluster;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = LocalCluster.start(directory.resolve("data"), 1);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        cluster.close();
+    }
+
+    private static String ask(String request) throws IOException {
+        return cluster.ask(request);
+    }
+
+    private static long write(String value) {
+        var map =
+                new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withNamespace("default")
+                        .withName("state")
+                        .endMetadata()
+                        .addToData("value", value)
+                        .build();
+        return revision(cluster.client().resource(map).forceConflicts().serverSideApply());
+    }
+
+    private static long revision(ConfigMap map) {
+        return Long.parseLong(map.getMetadata().getResourceVersion());
+    }
+
+    private static String value() {
+        return cluster.client()
+                .configMaps()
+                .inNamespace("default")
+                .withName("state")
+                .get()
+                .getData()
+                .get("value");
+    }
+
+    private static @Nullable Pod readyPod() {
+        var pod = cluster.client().pods().inNamespace("default").withName("worker").get();
+        return pod != null
+                        && pod.getStatus().getConditions().stream()
+                                .anyMatch(each ->
+                                        each.getType().equals("Ready")
+                                                && each.getStatus().equals("True"))
+                ? pod
+                : null;
+    }
+
+    @Test
+    void theSameStateIsLoadedAgainAndAgainAndNoVersionIsUsedTwice() throws Exception {
+        write("before");
+        cluster.client()
+                .load(getClass().getResourceAsStream("worker.yaml"))
+                .inNamespace("default")
+                .create();
+        var pod = InMemoryCluster.await("a Pod", SnapshotsTest::readyPod, there -> there != null);
+        assertThat(ask("save clean")).startsWith("0\nSaved clean: ");
+
+        long written = 0;
+        for (int i = 0; i < 2; i++) {
+            long now = write("after " + i);
+            assertThat(now)
+                    .as("a revision of before the load is not used again")
+                    .isGreaterThan(written);
+            written = now;
+            cluster.client().pods().inNamespace("default").withName("worker").delete();
+
+            assertThat(ask("load clean")).startsWith("0\nLoaded clean: ");
+            assertThat(value()).isEqualTo("before");
+            var back =
+                    InMemoryCluster.await("the Pod", SnapshotsTest::readyPod, there -> there != null);
+            assertThat(back.getMetadata().getUid()).isEqualTo(pod.getMetadata().getUid());
+            assertThat(endOfWatchFrom(written))
+                    .as("a client's cache is out of date")
+                    .isEqualTo(410);
+        }
+    }
+
+    /** The code with which the server ends it. */
+    private static int endOfWatchFrom(long revision) throws Exception {
+        var end = new CompletableFuture<Integer>();
+        var options =
+                new ListOptionsBuilder().withResourceVersion(String.valueOf(revision)).build();
+        var watcher =
+                new Watcher<ConfigMap>() {
+                    @Override
+                    public void eventReceived(Action action, ConfigMap map) {
+                        end.complete(200);
+                    }
+
+                    @Override
+                    public void onClose(WatcherException cause) {
+                        end.complete(cause.asClientException().getCode());
+                    }
+                };
+        try (var watch =
+                cluster.client().configMaps().inNamespace("default").watch(options, watcher)) {
+            return end.get(60, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void aWrongNameIsRefusedAndTheClusterGoesOn() throws IOException {
+        write("kept");
+        assertThat(ask("load nothing")).startsWith("1\nkaptan: there is no snapshot nothing");
+        assertThat(ask("save ../x")).startsWith("1\nkaptan: '../x' is no name for a snapshot");
+        assertThat(ask("save clean ")).startsWith("1\nkaptan: 'clean ' is no name for a snapshot");
+        assertThat(value()).isEqualTo("kept");
+    }
+
+    /** The cluster does not stop for a snapshot that it cannot load. */
+    @Test
+    void aDamagedOrHugeSnapshotIsRefusedAndTheClusterGoesOn() throws IOException {
+        write("kept");
+        assertThat(ask("save damaged")).startsWith("0\n");
+        var state = cluster.options().dataDirectory().resolve("snapshots/damaged/state");
+        try (var file = new RandomAccessFile(state.toFile(), "rw")) {
+            file.setLength(file.length() - 1);
+            assertThat(ask("load damaged")).startsWith("1\nkaptan: ");
+            file.setLength(1L << 40); // sparse
+            assertThat(ask("load damaged")).startsWith("1\nkaptan: damaged is larger than");
+        }
+        assertThat(value()).isEqualTo("kept");
+        assertThat(new Snapshots(cluster.options().dataDirectory()).delete("damaged"))
+                .isEqualTo("Deleted damaged.");
+    }
+
+    /** Found out when the services have stopped for it, as a full disk is. */
+    @Test
+    void aSnapshotThatDoesNotFitCostsARestartOnly() throws IOException {
+        write("kept");
+        assertThat(ask("save fits")).startsWith("0\n");
+        var other = cluster.options().dataDirectory().resolve("service-cidr");
+        Files.writeString(other, "10.98.0.0/16\n");
+        try {
+            assertThat(ask("load fits"))
+                    .startsWith("1\nkaptan: fits is of a time when Services had other addresses");
+        } finally {
+            Files.delete(other);
+        }
+        assertThat(value()).isEqualTo("kept");
+    }
+
+    /** As {@code Main} does; returns the exit code. */
+    private static int run(Object command, String... words) {
+        var all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("--data-dir", cluster.options().dataDirectory().toString()));
+        return new CommandLine(command)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(all.toArray(String[]::new));
+    }
+
+    /** {@code secrets rotate} and {@code forget} leave a key that only the snapshot needs. */
+    @Test
+    void aStoppedClusterLoadsASnapshotWithTheKeysOfThen() throws Exception {
+        var data = cluster.options().dataDirectory();
+        var secret =
+                new SecretBuilder()
+                        .withNewMetadata()
+                        .withNamespace("default")
+                        .withName("password")
+                        .endMetadata()
+                        .addToStringData("it", "is")
+                        .build();
+        cluster.client().resource(secret).create();
+        assertThat(ask("save keys")).startsWith("0\n");
+        for (var file : List.of("state", "encryption.yaml")) {
+            assertThat(Files.getPosixFilePermissions(data.resolve("snapshots/keys").resolve(file)))
+                    .as("who may use " + file)
+                    .containsExactlyInAnyOrder(
+                            PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+        }
+        for (var action : List.of("rotate", "forget")) {
+            assertThat(run(new SecretsCommand(), action)).isZero();
+        }
+        var keys = new EncryptionKeyFile(data.resolve("pki/encryption.yaml"));
+        var later = EncryptionConfigEditor.in(keys.text());
+        cluster.stop();
+        assertThat(run(new SnapshotCommand(), "load", "keys")).isZero();
+        assertThat(EncryptionConfigEditor.in(keys.text()))
+                .as("the state that was replaced stays readable")
+                .containsAll(later)
+                .hasSize(later.size() + 1);
+        assertThat(run(new SnapshotCommand(), "load", "no")).isNotZero();
+        cluster.start();
+        assertThat(
+                        cluster.client()
+                                .secrets()
+                                .inNamespace("default")
+                                .withName("password")
+                                .get()
+                                .getData())
+                .containsEntry("it", "aXM=");
+        var snapshots = new Snapshots(data);
+        assertThat(snapshots.list()).contains("keys");
+        cluster.stop();
+        var file = data.resolve("snapshots/keys/state").toString();
+        long reached = 0;
+        for (int i = 0; i < 2; i++) {
+            assertThat(run(new RestoreCommand(), file, "--force")).isZero();
+            assertThat(snapshots.stoppedAt()).as("restored twice").isGreaterThan(reached);
+            reached = snapshots.stoppedAt();
+        }
+        cluster.start();
+        snapshots.delete("keys");
+        assertThat(snapshots.names()).doesNotContain("keys");
+    }
+}

@@ -1,2 +1,0 @@
-/** Whole clusters driven by the clients that users have. They never look inside a service. */
-package dev.kaptan.standalone.it;

@@ -1,0 +1,22 @@
+package dev.kaptan.controller;
+
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+
+/** Healthy as a waiting candidate, and as a leader once its informers have synced. */
+final class LeadershipHealthIndicator implements HealthIndicator {
+    private final ControllerManager manager;
+
+    LeadershipHealthIndicator(ControllerManager manager) {
+        this.manager = manager;
+    }
+
+    @Override
+    public Health health() {
+        var unsynced = manager.unsynced();
+        var health = unsynced.isEmpty() ? Health.up() : Health.down();
+        return health.withDetail("leading", manager.leading())
+                .withDetail("waitingFor", unsynced)
+                .build();
+    }
+}

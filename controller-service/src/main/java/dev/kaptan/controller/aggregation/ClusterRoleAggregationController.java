@@ -1,0 +1,58 @@
+package dev.kaptan.controller.aggregation;
+
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.controller.loop.ControllerContext;
+
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+
+import java.util.Map;
+
+/** The loop over aggregated ClusterRoles; a change of any role may concern each of them. */
+public final class ClusterRoleAggregationController implements ControlLoop {
+    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+
+    private final ControllerContext context;
+    private final Informer<ClusterRole> roles;
+    private final Controller<String> controller;
+
+    public ClusterRoleAggregationController(ControllerContext shared) {
+        var context = shared.of("clusterrole-aggregation-controller");
+        this.context = context;
+        controller = context.controllers().controller("cluster_role_aggregation", 1, this::write);
+        roles = context.informers().of(ClusterRole.class);
+        roles.handle(InformerEventHandler.onAny(changed -> wake()));
+    }
+
+    @Override
+    public void start() {
+        controller.start();
+    }
+
+    @Override
+    public void close() {
+        controller.close();
+    }
+
+    private void wake() {
+        roles.store().list().stream()
+                .filter(role -> role.getAggregationRule() != null)
+                .forEach(role -> controller.queue().add(role.getMetadata().getName()));
+    }
+
+    private ReconcileResult write(String name) {
+        var role = roles.store().get(null, name);
+        var rules = role == null ? null : AggregatedRules.of(role, roles.store().list());
+        if (role != null && rules != null) {
+            var patch = Serialization.asJson(Map.of("rules", rules));
+            context.client().resource(role).patch(MERGE, patch);
+        }
+        return ReconcileResult.done();
+    }
+}

@@ -1,0 +1,78 @@
+package dev.kaptan.controller.autoscaling;
+
+import dev.kaptan.client.meta.ApiTimestamps;
+
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerCondition;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatus;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatusBuilder;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** The status of an autoscaler after a look. Pure. */
+final class AutoscalerStatusCalculator {
+
+    private AutoscalerStatusCalculator() {}
+
+    /**
+     * @param current the size that the look found
+     */
+    static HorizontalPodAutoscalerStatus after(
+            HorizontalPodAutoscaler autoscaler, int current, ScalingDecision decision, Instant now) {
+        var status = new HorizontalPodAutoscalerStatusBuilder(before(autoscaler));
+        status.withObservedGeneration(autoscaler.getMetadata().getGeneration());
+        status.withCurrentReplicas(current);
+        if (!decision.retry()) {
+            status.withDesiredReplicas(decision.replicas());
+        }
+        if (decision.metrics() != null) {
+            status.withCurrentMetrics(decision.metrics());
+        }
+        if (decision.reason() != null) {
+            status.withLastScaleTime(ApiTimestamps.seconds(now));
+        }
+        status.withConditions(conditions(autoscaler, decision.conditions(), now));
+        return status.build();
+    }
+
+    private static HorizontalPodAutoscalerStatus before(HorizontalPodAutoscaler autoscaler) {
+        var status = autoscaler.getStatus();
+        return status == null ? new HorizontalPodAutoscalerStatus() : status;
+    }
+
+    /** Conditions that the look says nothing of stay. */
+    static List<HorizontalPodAutoscalerCondition> conditions(
+            HorizontalPodAutoscaler autoscaler, List<ScalingDecision.Condition> wanted, Instant now) {
+        var conditions = new ArrayList<>(before(autoscaler).getConditions());
+        for (var each : wanted) {
+            var next = new HorizontalPodAutoscalerCondition();
+            next.setType(each.type());
+            next.setStatus(each.holds() ? "True" : "False");
+            next.setReason(each.reason());
+            next.setMessage(each.message());
+            next.setLastTransitionTime(ApiTimestamps.seconds(now));
+            int at = indexOf(conditions, each.type());
+            if (at < 0) {
+                conditions.add(next);
+                continue;
+            }
+            if (Objects.equals(conditions.get(at).getStatus(), next.getStatus())) {
+                next.setLastTransitionTime(conditions.get(at).getLastTransitionTime());
+            }
+            conditions.set(at, next);
+        }
+        return conditions;
+    }
+
+    private static int indexOf(List<HorizontalPodAutoscalerCondition> conditions, String type) {
+        for (int i = 0; i < conditions.size(); i++) {
+            if (conditions.get(i).getType().equals(type)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+}

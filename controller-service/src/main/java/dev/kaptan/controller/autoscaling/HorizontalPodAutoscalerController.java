@@ -1,0 +1,255 @@
+package dev.kaptan.controller.autoscaling;
+
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.dynamic.DiscoveryClient;
+import dev.kaptan.controller.dynamic.DynamicClient;
+import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.controller.loop.ControllerContext;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.autoscaling.v1.Scale;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatus;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+
+/** Looks at each autoscaler every 15 s. Without autoscalers nothing is looked at. */
+public final class HorizontalPodAutoscalerController implements ControlLoop {
+
+    /** Upstream's {@code --horizontal-pod-autoscaler-sync-period}. */
+    private static final Duration PERIOD = Duration.ofSeconds(15);
+
+    private static final int WORKERS = 5;
+
+    private final ControllerContext context;
+    private final DynamicClient client;
+    private final ScaleClient scales;
+    private final MetricsClient metrics;
+    private final Store<HorizontalPodAutoscaler> autoscalers;
+    private final Store<Pod> pods;
+    private final AmbiguousSelectors rivals;
+    private final Controller<ObjectKey> controller;
+
+    /** By uid, so that a namesake begins anew. */
+    private final Map<String, ScalingHistory> histories = new ConcurrentHashMap<>();
+
+    public HorizontalPodAutoscalerController(ControllerContext shared) {
+        this(shared, RestMetricsClient::new);
+    }
+
+    HorizontalPodAutoscalerController(
+            ControllerContext shared,
+            BiFunction<DynamicClient, RestMapper, MetricsClient> source) {
+        var context = shared.of("horizontal-pod-autoscaler");
+        this.context = context;
+        client = new DynamicClient(context.client());
+        var kinds = new RestMapper(new DiscoveryClient(client), context.clock());
+        scales = new ScaleClient(client, kinds);
+        metrics = source.apply(client, kinds);
+        controller =
+                context.controllers()
+                        .controller("horizontal_pod_autoscaler", WORKERS, this::reconcile);
+        pods = context.informers().of(Pod.class).store();
+        autoscalers = context.informers().of(HorizontalPodAutoscaler.class).store();
+        rivals = new AmbiguousSelectors(autoscalers);
+        context.informers().of(HorizontalPodAutoscaler.class).handle(new SpecChangeHandler());
+    }
+
+    @Override
+    public void start() {
+        controller.start();
+    }
+
+    @Override
+    public void close() {
+        controller.close();
+    }
+
+    private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
+        var autoscaler = autoscalers.get(key);
+        if (autoscaler == null) {
+            return ReconcileResult.done();
+        }
+        var namespace = key.requiredNamespace();
+        Scale scale;
+        try {
+            scale = scales.get(namespace, autoscaler.getSpec().getScaleTargetRef());
+        } catch (RuntimeException failure) {
+            rivals.forget(autoscaler);
+            return unscalable(
+                    autoscaler,
+                    new ScalingDecision.Condition(
+                            "AbleToScale",
+                            false,
+                            "FailedGetScale",
+                            "the HPA controller was unable to get the target's current scale: "
+                                    + FailureMessage.of(failure)),
+                    new ScalingDecision.WarningEvent("FailedGetScale", FailureMessage.of(failure)));
+        }
+        var text = scale.getStatus() == null ? null : scale.getStatus().getSelector();
+        if (text == null || text.isEmpty()) {
+            return withoutSelector(
+                    autoscaler,
+                    "the HPA target's scale is missing a selector",
+                    new ScalingDecision.WarningEvent("SelectorRequired", "selector is required"));
+        }
+        ScaleSelector selector;
+        try {
+            selector = new ScaleSelector(text);
+        } catch (IllegalArgumentException malformed) {
+            var why =
+                    "couldn't convert selector into a corresponding internal selector object: "
+                            + malformed.getMessage();
+            return withoutSelector(autoscaler, why, new ScalingDecision.WarningEvent("InvalidSelector", why));
+        }
+        rivals.remember(autoscaler, selector);
+        var selected = pods.inNamespace(namespace).stream().filter(selector::selects).toList();
+        return unlessAmbiguous(autoscaler, scale, target(scale, text, selected));
+    }
+
+    private ReconcileResult withoutSelector(
+            HorizontalPodAutoscaler autoscaler, String why, ScalingDecision.WarningEvent warning)
+            throws InterruptedException {
+        rivals.forget(autoscaler);
+        return unscalable(
+                autoscaler,
+                new ScalingDecision.Condition("ScalingActive", false, "InvalidSelector", why),
+                warning);
+    }
+
+    /** Shared Pods spoil the metrics only: the limits of the size still hold, as upstream. */
+    private ReconcileResult unlessAmbiguous(HorizontalPodAutoscaler autoscaler, Scale scale, ScaleTarget target)
+            throws InterruptedException {
+        var names = rivals.ofWorkload(autoscaler);
+        if (names.size() < 2
+                && AutoscalerPlanner.isWithinLimits(autoscaler.getSpec(), target.replicas())) {
+            names = rivals.ofPods(autoscaler, target.pods());
+        }
+        if (names.size() < 2) {
+            return look(autoscaler, scale, target);
+        }
+        var why =
+                "pods by selector %s are controlled by multiple HPAs: %s"
+                        .formatted(target.selector(), names);
+        return unscalable(
+                autoscaler,
+                new ScalingDecision.Condition("ScalingActive", false, "AmbiguousSelector", why),
+                new ScalingDecision.WarningEvent("AmbiguousSelector", why));
+    }
+
+    private ReconcileResult unscalable(
+            HorizontalPodAutoscaler autoscaler,
+            ScalingDecision.Condition condition,
+            ScalingDecision.WarningEvent warning)
+            throws InterruptedException {
+        context.events().warning(autoscaler, warning.reason(), warning.message());
+        var status =
+                autoscaler.getStatus() == null
+                        ? new HorizontalPodAutoscalerStatus()
+                        : autoscaler.getStatus().edit().build();
+        status.setConditions(
+                AutoscalerStatusCalculator.conditions(
+                        autoscaler, List.of(condition), context.clock().instant()));
+        write(autoscaler, status);
+        return ReconcileResult.again(PERIOD);
+    }
+
+    private ReconcileResult look(HorizontalPodAutoscaler autoscaler, Scale scale, ScaleTarget target)
+            throws InterruptedException {
+        var uid = autoscaler.getMetadata().getUid();
+        var now = context.clock().instant();
+        var decision =
+                AutoscalerPlanner.plan(
+                        autoscaler.getSpec(),
+                        autoscaler.getMetadata().getNamespace(),
+                        target,
+                        metrics,
+                        histories.get(uid),
+                        new SyncTime(now, context.controllers().steadyClock().instant()));
+        decision.failures()
+                .forEach(each ->
+                        context.events().warning(autoscaler, each.reason(), each.message()));
+        if (decision.reason() != null) {
+            resize(autoscaler, scale, decision);
+        }
+        histories.put(uid, decision.history());
+        write(autoscaler, AutoscalerStatusCalculator.after(autoscaler, target.replicas(), decision, now));
+        return ReconcileResult.again(PERIOD);
+    }
+
+    private static ScaleTarget target(Scale scale, String selector, List<Pod> selected) {
+        var replicas = scale.getSpec().getReplicas();
+        var present = scale.getStatus().getReplicas();
+        return new ScaleTarget(
+                replicas == null ? 0 : replicas, present == null ? 0 : present, selector, selected);
+    }
+
+    /**
+     * @throws RuntimeException if the workload refuses; nothing is remembered then
+     */
+    private void resize(HorizontalPodAutoscaler autoscaler, Scale scale, ScalingDecision decision)
+            throws InterruptedException {
+        scale.getSpec().setReplicas(decision.replicas());
+        var text = "New size: %d; reason: %s".formatted(decision.replicas(), decision.reason());
+        try {
+            scales.put(
+                    autoscaler.getMetadata().getNamespace(),
+                    autoscaler.getSpec().getScaleTargetRef(),
+                    scale);
+        } catch (RuntimeException failure) {
+            var why = FailureMessage.of(failure);
+            unscalable(
+                    autoscaler,
+                    new ScalingDecision.Condition(
+                            "AbleToScale",
+                            false,
+                            "FailedUpdateScale",
+                            "the HPA controller was unable to update the target scale: " + why),
+                    new ScalingDecision.WarningEvent("FailedRescale", text + "; error: " + why));
+            throw failure;
+        }
+        context.events().normal(autoscaler, "SuccessfulRescale", text);
+    }
+
+    private void write(HorizontalPodAutoscaler autoscaler, HorizontalPodAutoscalerStatus status)
+            throws InterruptedException {
+        if (!status.equals(autoscaler.getStatus())) {
+            var meta = autoscaler.getMetadata();
+            client.update(
+                    "/apis/autoscaling/v2/namespaces/%s/horizontalpodautoscalers/%s"
+                            .formatted(meta.getNamespace(), meta.getName()),
+                    "/status",
+                    client.json(Map.of("status", status)));
+        }
+    }
+
+    /** Its own status is no news to an autoscaler. */
+    private final class SpecChangeHandler implements InformerEventHandler<HorizontalPodAutoscaler> {
+        @Override
+        public void added(HorizontalPodAutoscaler autoscaler) {
+            controller.queue().add(ObjectKey.of(autoscaler));
+        }
+
+        @Override
+        public void updated(HorizontalPodAutoscaler before, HorizontalPodAutoscaler after) {
+            if (!before.getSpec().equals(after.getSpec())) {
+                added(after);
+            }
+        }
+
+        @Override
+        public void deleted(HorizontalPodAutoscaler last) {
+            histories.remove(last.getMetadata().getUid());
+            rivals.forget(last);
+        }
+    }
+}

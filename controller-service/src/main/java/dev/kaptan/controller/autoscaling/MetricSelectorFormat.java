@@ -1,0 +1,61 @@
+package dev.kaptan.controller.autoscaling;
+
+import io.fabric8.kubernetes.api.model.LabelSelector;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Selectors of metrics, for users in upstream's form and for queries. */
+final class MetricSelectorFormat {
+
+    private MetricSelectorFormat() {}
+
+    /** As Go prints it, which is how upstream names a metric. */
+    static String shown(@Nullable LabelSelector selector) {
+        if (selector == null) {
+            return "nil";
+        }
+        var labels = new StringBuilder();
+        if (selector.getMatchLabels() != null) {
+            new TreeMap<>(selector.getMatchLabels())
+                    .forEach((key, value) ->
+                            labels.append(key).append(": ").append(value).append(','));
+        }
+        var expressions =
+                selector.getMatchExpressions().stream()
+                        .map(each ->
+                                "LabelSelectorRequirement{Key:%s,Operator:%s,Values:[%s],},"
+                                        .formatted(
+                                                each.getKey(),
+                                                each.getOperator(),
+                                                String.join(" ", each.getValues())))
+                        .collect(Collectors.joining());
+        return "&LabelSelector{MatchLabels:map[string]string{%s},MatchExpressions:[]LabelSelectorRequirement{%s},}"
+                .formatted(labels, expressions);
+    }
+
+    /** As a {@code labelSelector} parameter. */
+    static String query(@Nullable LabelSelector selector) {
+        if (selector == null) {
+            return "";
+        }
+        var parts = new java.util.ArrayList<String>();
+        if (selector.getMatchLabels() != null) {
+            new TreeMap<>(selector.getMatchLabels())
+                    .forEach((key, value) -> parts.add(key + "=" + value));
+        }
+        for (var each : selector.getMatchExpressions()) {
+            var values = "(" + String.join(",", each.getValues()) + ")";
+            parts.add(
+                    switch (each.getOperator()) {
+                        case "Exists" -> each.getKey();
+                        case "DoesNotExist" -> "!" + each.getKey();
+                        case "NotIn" -> each.getKey() + " notin " + values;
+                        default -> each.getKey() + " in " + values;
+                    });
+        }
+        return String.join(",", parts);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.kaptan.controller.autoscaling;
+
+import io.fabric8.kubernetes.api.model.Quantity;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
+/** Quantities as whole thousandths, in which upstream's autoscaler calculates. */
+final class MilliQuantities {
+    private static final String[] UNITS = {"m", "", "k", "M", "G", "T", "P", "E"};
+
+    private MilliQuantities() {}
+
+    /** Rounded up, as upstream's {@code MilliValue}. */
+    static long milli(Quantity quantity) {
+        return quantity.getNumericalAmount()
+                .multiply(BigDecimal.valueOf(1000))
+                .setScale(0, RoundingMode.CEILING)
+                .longValue();
+    }
+
+    /** In the largest unit that leaves no fraction. */
+    static Quantity ofMilli(long milli) {
+        int unit = 0;
+        while (milli != 0 && milli % 1000 == 0 && unit < UNITS.length - 1) {
+            milli /= 1000;
+            unit++;
+        }
+        return milli == 0 ? new Quantity("0") : new Quantity(Long.toString(milli), UNITS[unit]);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.kaptan.controller.bootstrap;
+
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.service.bootstrap.BootstrapToken;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+
+/** Upstream's {@code bootstrapsigner} and {@code tokencleaner}. */
+public final class BootstrapTokenController implements ControlLoop {
+
+    private static final String INFO = "cluster-info";
+
+    /** Only what these loops need is mirrored, not all Secrets and ConfigMaps. */
+    private static final WatchedResource<Secret> TOKENS =
+            new WatchedResource<>(
+                    Secret.class,
+                    "/api/v1/namespaces/kube-system/secrets",
+                    "type=" + BootstrapToken.SECRET_TYPE,
+                    false);
+
+    private static final WatchedResource<ConfigMap> INFOS =
+            new WatchedResource<>(
+                    ConfigMap.class,
+                    "/api/v1/namespaces/kube-public/configmaps",
+                    "metadata.name=" + INFO,
+                    false);
+
+    private final InstantSource clock;
+    private final KubernetesClient signing;
+    private final KubernetesClient cleaning;
+    private final Informer<Secret> tokens;
+    private final Informer<ConfigMap> infos;
+    private final Controller<String> signer;
+    private final Controller<ObjectKey> cleaner;
+
+    public BootstrapTokenController(ControllerContext context) {
+        clock = context.clock();
+        signing = context.of("bootstrap-signer").client();
+        cleaning = context.of("token-cleaner").client();
+        signer = context.controllers().controller("bootstrap_signer", 1, this::sign);
+        cleaner = context.controllers().controller("token_cleaner", 1, this::clean);
+        tokens = context.informers().of(TOKENS);
+        infos = context.informers().of(INFOS);
+        infos.handle(InformerEventHandler.onAny(changed -> signer.queue().add(INFO)));
+        tokens.handle(
+                InformerEventHandler.onAny(secret -> {
+                    signer.queue().add(INFO);
+                    cleaner.queue().add(ObjectKey.of(secret));
+                }));
+    }
+
+    @Override
+    public void start() {
+        signer.start();
+        cleaner.start();
+    }
+
+    @Override
+    public void close() {
+        signer.close();
+        cleaner.close();
+    }
+
+    private ReconcileResult sign(String name) {
+        var info = infos.store().get("kube-public", name);
+        if (info == null) {
+            return ReconcileResult.done();
+        }
+        var now = clock.instant();
+        var usable =
+                tokens.store().list().stream()
+                        .map(secret -> new BootstrapTokenSecret(secret).signing(now))
+                        .filter(Objects::nonNull)
+                        .toList();
+        Map<String, String> data = Objects.requireNonNullElse(info.getData(), Map.of());
+        var signed = ClusterInfoSigner.signed(data, usable);
+        if (!signed.equals(data)) {
+            signing.resource(new ConfigMapBuilder(info).withData(signed).build()).update();
+        }
+        return ReconcileResult.done();
+    }
+
+    private ReconcileResult clean(ObjectKey key) {
+        var secret = tokens.store().get(key);
+        var end = secret == null ? null : new BootstrapTokenSecret(secret).end();
+        if (secret == null || end == null) {
+            return ReconcileResult.done();
+        }
+        var now = clock.instant();
+        if (end.isAfter(now)) {
+            return ReconcileResult.again(Duration.between(now, end));
+        }
+        cleaning.resource(secret).delete();
+        return ReconcileResult.done();
+    }
+}

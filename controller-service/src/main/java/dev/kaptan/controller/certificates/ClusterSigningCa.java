@@ -1,0 +1,185 @@
+package dev.kaptan.controller.certificates;
+
+import dev.kaptan.service.certificate.CertificateRequest;
+
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Date;
+import java.util.List;
+
+/**
+ * The cluster's certificate authority, which signs requests as upstream's signers do.
+ *
+ * @param longest how long certificates last that ask for no shorter time
+ */
+public record ClusterSigningCa(
+        X509Certificate certificate, PrivateKey key, Duration longest, SecureRandom random) {
+
+    /** Clocks of clients may be a little behind ours. */
+    private static final Duration BACKDATE = Duration.ofMinutes(5);
+
+    /** Of shorter certificates the end is not moved with the begin. */
+    private static final Duration SHORT = Duration.ofHours(8);
+
+    private static final Duration SHORTEST = Duration.ofMinutes(10);
+
+    private static final List<Integer> NAMES =
+            List.of(
+                    GeneralName.dNSName,
+                    GeneralName.rfc822Name,
+                    GeneralName.iPAddress,
+                    GeneralName.uniformResourceIdentifier);
+
+    /**
+     * Reads a CA.
+     *
+     * @param certificate a PEM file
+     * @param key a PEM file with its private key
+     * @throws IOException naming the file that cannot be used
+     */
+    public static ClusterSigningCa read(
+            Path certificate, Path key, Duration longest, SecureRandom random) throws IOException {
+        var authority = new ClusterSigningCa(certificate(certificate), key(key), longest, random);
+        if (!authority.belongTogether()) {
+            throw new IOException(key + " is not the key of " + certificate);
+        }
+        return authority;
+    }
+
+    private static X509Certificate certificate(Path file) throws IOException {
+        try (var in = Files.newInputStream(file)) {
+            return (X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(in);
+        } catch (GeneralSecurityException e) {
+            throw new IOException(file + " holds no certificate in PEM form", e);
+        }
+    }
+
+    private static PrivateKey key(Path file) throws IOException {
+        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.US_ASCII);
+                var parser = new PEMParser(reader)) {
+            var converter = new JcaPEMKeyConverter();
+            return switch (parser.readObject()) {
+                case PEMKeyPair pair -> converter.getKeyPair(pair).getPrivate();
+                case PrivateKeyInfo info -> converter.getPrivateKey(info);
+                case null, default ->
+                        throw new IOException(file + " holds no private key in PEM form");
+            };
+        }
+    }
+
+    private boolean belongTogether() {
+        try {
+            var signature = Signature.getInstance(algorithm());
+            signature.initSign(key);
+            signature.update(certificate.getEncoded());
+            byte[] signed = signature.sign();
+            signature.initVerify(certificate.getPublicKey());
+            signature.update(certificate.getEncoded());
+            return signature.verify(signed);
+        } catch (GeneralSecurityException differentKinds) {
+            return false;
+        }
+    }
+
+    private String algorithm() {
+        return switch (key.getAlgorithm()) {
+            case "RSA" -> "SHA256withRSA";
+            case "EC" -> "SHA256withECDSA";
+            default -> key.getAlgorithm();
+        };
+    }
+
+    /**
+     * Signs a request whatever it asks for; the caller has checked that.
+     *
+     * @param wanted how long the certificate shall last; the authority's own time bounds it
+     * @return the certificate as PEM
+     */
+    String sign(CertificateRequest request, List<String> usages, Duration wanted, Instant now) {
+        try {
+            var builder =
+                    new X509v3CertificateBuilder(
+                            X500Name.getInstance(
+                                    certificate.getSubjectX500Principal().getEncoded()),
+                            new BigInteger(Long.SIZE * 2 - 1, random),
+                            Date.from(now.minus(BACKDATE)),
+                            Date.from(end(wanted, now)),
+                            request.subject(),
+                            request.publicKey());
+            extend(builder, request, X509Usages.of(usages));
+            var signer = new JcaContentSignerBuilder(algorithm()).build(key);
+            return pem(builder.build(signer).getEncoded());
+        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new IllegalStateException("cannot sign: " + e.getMessage(), e);
+        }
+    }
+
+    private Instant end(Duration wanted, Instant now) {
+        Duration life = wanted.compareTo(longest) > 0 ? longest : wanted;
+        life = life.compareTo(SHORTEST) < 0 ? SHORTEST : life;
+        Instant end = now.plus(life.compareTo(SHORT) < 0 ? life : life.minus(BACKDATE));
+        Instant own = certificate.getNotAfter().toInstant();
+        return end.isBefore(own) ? end : own;
+    }
+
+    private void extend(X509v3CertificateBuilder builder, CertificateRequest request, X509Usages usages)
+            throws IOException, GeneralSecurityException {
+        if (usages.ofKey() != 0) {
+            builder.addExtension(Extension.keyUsage, true, usages.keyUsage());
+        }
+        if (!usages.purposes().isEmpty()) {
+            builder.addExtension(Extension.extendedKeyUsage, false, usages.extendedKeyUsage());
+        }
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
+        builder.addExtension(
+                Extension.authorityKeyIdentifier,
+                false,
+                new JcaX509ExtensionUtils()
+                        .createAuthorityKeyIdentifier(certificate.getPublicKey()));
+        var names = new ArrayList<GeneralName>();
+        NAMES.forEach(tag -> names.addAll(request.names(tag)));
+        if (!names.isEmpty()) {
+            boolean nameless = request.subject().getRDNs().length == 0;
+            builder.addExtension(
+                    Extension.subjectAlternativeName,
+                    nameless,
+                    new GeneralNames(names.toArray(GeneralName[]::new)));
+        }
+    }
+
+    private static String pem(byte[] der) {
+        var lines =
+                Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                        .encodeToString(der);
+        return "-----BEGIN CERTIFICATE-----\n" + lines + "\n-----END CERTIFICATE-----\n";
+    }
+}

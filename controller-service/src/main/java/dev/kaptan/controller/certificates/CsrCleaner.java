@@ -1,0 +1,26 @@
+package dev.kaptan.controller.certificates;
+
+import dev.kaptan.client.workqueue.ReconcileResult;
+
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import java.time.Duration;
+import java.time.InstantSource;
+
+/** Deletes each request when its time has come; until then it costs nothing. */
+record CsrCleaner(KubernetesClient client, InstantSource clock) {
+
+    ReconcileResult take(CertificateSigningRequest request) {
+        var end = new CsrState(request).end();
+        if (end == null) {
+            return ReconcileResult.done();
+        }
+        var now = clock.instant();
+        if (end.isAfter(now)) {
+            return ReconcileResult.again(Duration.between(now, end));
+        }
+        client.resource(request).delete();
+        return ReconcileResult.done();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.kaptan.controller.certificates;
+
+import dev.kaptan.api.model.builtin.service.IpLiterals;
+import dev.kaptan.client.connect.ListPager;
+import dev.kaptan.service.certificate.CertificateRequest;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x509.GeneralName;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Decides on certificates by which the API server knows a node's agent. Upstream leaves them to
+ * people, as a node could ask for another server's name or address. Here a node gets one for its
+ * own name and for addresses, where none of them leads to another node, a Service or the API
+ * server.
+ */
+record KubeletServingCsrPolicy(KubernetesClient client) {
+
+    static final String MESSAGE =
+            "Auto approving kubelet serving certificate of a node for its own name and addresses.";
+
+    /** Names that Pods resolve to Services, whether there is such a Service yet or not. */
+    private static final Pattern SERVICE = Pattern.compile("localhost|.+\\.svc(\\..+)?");
+
+    boolean isForItself(CertificateSigningRequest request, CertificateRequest signed) {
+        var spec = request.getSpec();
+        var user = spec.getUsername();
+        if (!user.equals(signed.named().user()) || !spec.getGroups().contains("system:nodes")) {
+            return false;
+        }
+        var node = user.substring(BuiltInSigner.NODE_USER.length());
+        var addresses = signed.names(GeneralName.iPAddress).stream().map(this::address).toList();
+        return signed.names(GeneralName.dNSName).stream()
+                        .allMatch(name -> name.getName().toString().equals(node))
+                && !SERVICE.matcher(node).matches()
+                && addresses.stream().allMatch(KubeletServingCsrPolicy::isOfAMachine)
+                && taken(node).noneMatch(taken -> taken.equals(node) || isAmong(taken, addresses));
+    }
+
+    private InetAddress address(GeneralName name) {
+        try {
+            return InetAddress.getByAddress(
+                    ASN1OctetString.getInstance(name.getName()).getOctets());
+        } catch (UnknownHostException wrongLength) {
+            return InetAddress.getLoopbackAddress(); // which no other machine may have
+        }
+    }
+
+    private static boolean isOfAMachine(InetAddress address) {
+        return !address.isLoopbackAddress()
+                && !address.isAnyLocalAddress()
+                && !address.isLinkLocalAddress()
+                && !address.isMulticastAddress();
+    }
+
+    private static boolean isAmong(String taken, List<InetAddress> addresses) {
+        return IpLiterals.valid(taken) && addresses.contains(IpLiterals.parse(taken));
+    }
+
+    /** Names and addresses of others. Asked when a node joins or renews, which is rare. */
+    private Stream<String> taken(String node) {
+        var nodes =
+                ListPager.list(options -> client.nodes().list(options)).stream()
+                        .filter(each -> !each.getMetadata().getName().equals(node))
+                        .filter(each -> each.getStatus() != null)
+                        .flatMap(each -> each.getStatus().getAddresses().stream())
+                        .map(address -> address.getAddress())
+                        .filter(Objects::nonNull);
+        var services =
+                ListPager.list(options -> client.services().inAnyNamespace().list(options)).stream()
+                        .flatMap(KubeletServingCsrPolicy::places);
+        return Stream.of(nodes, services, apiServer()).flatMap(each -> each);
+    }
+
+    /** Pods find a Service by its name alone, too. */
+    private static Stream<String> places(Service service) {
+        var name = service.getMetadata().getName();
+        return Stream.concat(
+                Stream.of(name, name + "." + service.getMetadata().getNamespace()),
+                service.getSpec().getClusterIPs().stream());
+    }
+
+    private Stream<String> apiServer() {
+        var endpoints = client.endpoints().inNamespace("default").withName("kubernetes").get();
+        return Stream.ofNullable(endpoints)
+                .flatMap(each -> each.getSubsets().stream())
+                .flatMap(subset -> subset.getAddresses().stream())
+                .map(address -> address.getIp())
+                .filter(Objects::nonNull);
+    }
+}

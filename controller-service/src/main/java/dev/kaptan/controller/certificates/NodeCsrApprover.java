@@ -1,0 +1,90 @@
+package dev.kaptan.controller.certificates;
+
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.service.certificate.CertificateRequest;
+
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestConditionBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+/**
+ * Approves client certificates of nodes for users whom a role lets ask for them: upstream's {@code sarapprove}. Serving certificates are {@link KubeletServingCsrPolicy}'s.
+ * @param serving acts as an account of its own: upstream leaves serving certificates to people
+ */
+record NodeCsrApprover(KubernetesClient client, KubernetesClient serving) {
+
+    private static final String RENEWAL =
+            "Auto approving self kubelet client certificate after SubjectAccessReview.";
+    private static final String FIRST =
+            "Auto approving kubelet client certificate after SubjectAccessReview.";
+
+    ReconcileResult take(CertificateSigningRequest request) {
+        var state = new CsrState(request);
+        if (state.decided()) {
+            return ReconcileResult.done();
+        }
+        var spec = request.getSpec();
+        var signer = BuiltInSigner.named(spec.getSignerName());
+        if (signer == null || signer == BuiltInSigner.API_CLIENT) {
+            return ReconcileResult.done();
+        }
+        var signed = state.signedRequest();
+        if (!signer.objection(signed, spec.getUsages()).isEmpty()) {
+            return ReconcileResult.done();
+        }
+        return signer == BuiltInSigner.KUBELET_CLIENT ? client(request, signed) : serving(request, signed);
+    }
+
+    private ReconcileResult client(CertificateSigningRequest request, CertificateRequest signed) {
+        boolean own = request.getSpec().getUsername().equals(signed.named().user());
+        if (own && may(request, "selfnodeclient")) {
+            return approve(client, request, RENEWAL);
+        }
+        // The role may come later.
+        return may(request, "nodeclient") ? approve(client, request, FIRST) : ReconcileResult.retry();
+    }
+
+    private ReconcileResult serving(CertificateSigningRequest request, CertificateRequest signed) {
+        return new KubeletServingCsrPolicy(serving).isForItself(request, signed)
+                ? approve(serving, request, KubeletServingCsrPolicy.MESSAGE)
+                : ReconcileResult.done();
+    }
+
+    private boolean may(CertificateSigningRequest request, String subresource) {
+        var spec = request.getSpec();
+        var review =
+                new SubjectAccessReviewBuilder()
+                        .withNewSpec()
+                        .withUser(spec.getUsername())
+                        .withUid(spec.getUid())
+                        .withGroups(spec.getGroups())
+                        .withExtra(spec.getExtra())
+                        .withNewResourceAttributes()
+                        .withGroup("certificates.k8s.io")
+                        .withResource("certificatesigningrequests")
+                        .withSubresource(subresource)
+                        .withVerb("create")
+                        .endResourceAttributes()
+                        .endSpec()
+                        .build();
+        var answer = client.authorization().v1().subjectAccessReview().create(review);
+        return Boolean.TRUE.equals(answer.getStatus().getAllowed());
+    }
+
+    private static ReconcileResult approve(
+            KubernetesClient user, CertificateSigningRequest request, String message) {
+        user.certificates()
+                .v1()
+                .certificateSigningRequests()
+                .withName(request.getMetadata().getName())
+                .approve(
+                        new CertificateSigningRequestConditionBuilder()
+                                .withType("Approved")
+                                .withStatus("True")
+                                .withReason("AutoApproved")
+                                .withMessage(message)
+                                .build());
+        return ReconcileResult.done();
+    }
+}

@@ -1,0 +1,119 @@
+package dev.kaptan.controller.daemonset;
+
+import dev.kaptan.controller.ownership.PodControl;
+
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Toleration;
+import io.fabric8.kubernetes.api.model.TolerationBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Makes the Pods of a DaemonSet, each pinned to its Node by affinity, for the scheduler to bind.
+ */
+final class DaemonPodFactory {
+    /** Carries the hash of the revision that a Pod was made of. */
+    static final String HASH = "controller-revision-hash";
+
+    private static final String NAME = "metadata.name";
+    private static final String CONDITION = "node.kubernetes.io/";
+
+    private DaemonPodFactory() {}
+
+    static Pod make(DaemonSet set, String node, String hash) {
+        var template = set.getSpec().getTemplate();
+        return new PodBuilder(PodControl.podOf(set, template))
+                .editMetadata()
+                .addToLabels(HASH, hash)
+                .endMetadata()
+                .editSpec()
+                .withAffinity(pinned(template.getSpec().getAffinity(), node))
+                .withTolerations(tolerations(template.getSpec()))
+                .endSpec()
+                .build();
+    }
+
+    /** The Node that a Pod is on, or is meant for, or null. */
+    static @Nullable String nodeOf(Pod pod) {
+        var name = pod.getSpec().getNodeName();
+        if (name != null && !name.isEmpty()) {
+            return name;
+        }
+        var affinity = pod.getSpec().getAffinity();
+        var nodes = affinity == null ? null : affinity.getNodeAffinity();
+        var required =
+                nodes == null ? null : nodes.getRequiredDuringSchedulingIgnoredDuringExecution();
+        if (required == null) {
+            return null;
+        }
+        return required.getNodeSelectorTerms().stream()
+                .flatMap(term -> term.getMatchFields().stream())
+                .filter(field -> field.getKey().equals(NAME) && field.getOperator().equals("In"))
+                .flatMap(field -> field.getValues().stream())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Every alternative of the template is kept, on this Node alone. */
+    private static Affinity pinned(@Nullable Affinity affinity, String node) {
+        var field = new NodeSelectorRequirement(NAME, "In", List.of(node));
+        var terms = new ArrayList<NodeSelectorTerm>();
+        var given = affinity == null ? null : affinity.getNodeAffinity();
+        if (given != null && given.getRequiredDuringSchedulingIgnoredDuringExecution() != null) {
+            given
+                    .getRequiredDuringSchedulingIgnoredDuringExecution()
+                    .getNodeSelectorTerms()
+                    .stream()
+                    .map(term -> new NodeSelectorTermBuilder(term).withMatchFields(field).build())
+                    .forEach(terms::add);
+        }
+        if (terms.isEmpty()) {
+            terms.add(new NodeSelectorTermBuilder().withMatchFields(field).build());
+        }
+        return (affinity == null ? new AffinityBuilder() : new AffinityBuilder(affinity))
+                .editOrNewNodeAffinity()
+                .withNewRequiredDuringSchedulingIgnoredDuringExecution()
+                .withNodeSelectorTerms(terms)
+                .endRequiredDuringSchedulingIgnoredDuringExecution()
+                .endNodeAffinity()
+                .build();
+    }
+
+    /** A daemon stays on a Node in trouble, and starts on one that is cordoned. */
+    static List<Toleration> tolerations(PodSpec template) {
+        var tolerations = new ArrayList<>(template.getTolerations());
+        add(tolerations, "not-ready", "NoExecute");
+        add(tolerations, "unreachable", "NoExecute");
+        add(tolerations, "disk-pressure", "NoSchedule");
+        add(tolerations, "memory-pressure", "NoSchedule");
+        add(tolerations, "pid-pressure", "NoSchedule");
+        add(tolerations, "unschedulable", "NoSchedule");
+        if (Boolean.TRUE.equals(template.getHostNetwork())) {
+            add(tolerations, "network-unavailable", "NoSchedule");
+        }
+        return tolerations;
+    }
+
+    private static void add(List<Toleration> tolerations, String condition, String effect) {
+        var toleration =
+                new TolerationBuilder()
+                        .withKey(CONDITION + condition)
+                        .withOperator("Exists")
+                        .withEffect(effect)
+                        .build();
+        tolerations.removeIf(each ->
+                toleration.getKey().equals(each.getKey()) && effect.equals(each.getEffect()));
+        tolerations.add(toleration);
+    }
+}

@@ -1,0 +1,110 @@
+package dev.kaptan.controller.daemonset;
+
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.controller.pods.IntOrPercent;
+import dev.kaptan.controller.pods.PodState;
+
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.RollingUpdateDaemonSet;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A DaemonSet, the Nodes and its Pods at one instant.
+ *
+ * @param nodes whether each Node gets a Pod, by name
+ * @param pods its Pods by the Node that they are meant for, the oldest first
+ * @param hash of the revision of the template
+ */
+record DaemonSetSnapshot(
+        DaemonSet set,
+        Map<String, NodeEligibility> nodes,
+        Map<String, List<Pod>> pods,
+        String hash,
+        Instant now) {
+    private static final Comparator<Pod> OLDEST_FIRST =
+            Comparator.comparingInt((Pod pod) -> pod.getSpec().getNodeName() == null ? 1 : 0)
+                    .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
+                    .thenComparing(pod -> pod.getMetadata().getName());
+
+    static DaemonSetSnapshot of(
+            DaemonSet set, List<Node> nodes, List<Pod> pods, String hash, Instant now) {
+        var eligible = new LinkedHashMap<String, NodeEligibility>();
+        nodes.forEach(
+                node -> eligible.put(node.getMetadata().getName(), NodeEligibility.of(set, node)));
+        var byNode = new LinkedHashMap<String, List<Pod>>();
+        for (var pod : pods.stream().sorted(OLDEST_FIRST).toList()) {
+            var node = DaemonPodFactory.nodeOf(pod);
+            byNode.computeIfAbsent(node == null ? "" : node, absent -> new ArrayList<>()).add(pod);
+        }
+        return new DaemonSetSnapshot(set, eligible, byNode, hash, now);
+    }
+
+    List<Pod> on(String node) {
+        return pods.getOrDefault(node, List.of());
+    }
+
+    /** Those that are neither finished nor on their way out. */
+    List<Pod> running(String node) {
+        return on(node).stream().filter(PodState::active).toList();
+    }
+
+    List<Pod> staying(String node) {
+        return on(node).stream().filter(pod -> !OwnerReferences.terminating(pod)).toList();
+    }
+
+    boolean updated(Pod pod) {
+        var labels = pod.getMetadata().getLabels();
+        return labels != null && hash.equals(labels.get(DaemonPodFactory.HASH));
+    }
+
+    int minReadySeconds() {
+        Integer seconds = set.getSpec().getMinReadySeconds();
+        return seconds == null ? 0 : seconds;
+    }
+
+    boolean available(Pod pod) {
+        return PodState.available(pod, minReadySeconds(), now);
+    }
+
+    int desired() {
+        return (int) nodes.values().stream().filter(NodeEligibility.RUNS::equals).count();
+    }
+
+    boolean onDelete() {
+        var strategy = set.getSpec().getUpdateStrategy();
+        return strategy != null && "OnDelete".equals(strategy.getType());
+    }
+
+    private @Nullable RollingUpdateDaemonSet rolling() {
+        var strategy = set.getSpec().getUpdateStrategy();
+        return strategy == null || onDelete() ? null : strategy.getRollingUpdate();
+    }
+
+    /** How many Nodes may have a second Pod during a roll-out. */
+    int maxSurge() {
+        var rolling = rolling();
+        return rolling == null ? 0 : count(rolling.getMaxSurge(), 0);
+    }
+
+    /** How many Nodes may be without an available Pod during a roll-out. */
+    int maxUnavailable() {
+        var rolling = rolling();
+        int most = rolling == null ? 1 : count(rolling.getMaxUnavailable(), 1);
+        return most == 0 && maxSurge() == 0 ? 1 : most;
+    }
+
+    private int count(@Nullable IntOrString value, int otherwise) {
+        return value == null ? otherwise : IntOrPercent.of(value, desired(), true);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.kaptan.controller.directory;
+
+import dev.kaptan.client.cache.Store;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+
+import org.jspecify.annotations.Nullable;
+
+/** Finds the Node of a volume by the affinity that its provisioner wrote. */
+public record VolumeNodeResolver(Store<Node> nodes) {
+
+    /** The label that affinities of volumes name. */
+    public static final String HOSTNAME = "kubernetes.io/hostname";
+
+    /** By which volumes know their Node. */
+    public static String hostname(Node node) {
+        var label = node.getMetadata().getLabels().get(HOSTNAME);
+        return label == null ? node.getMetadata().getName() : label;
+    }
+
+    /** Null for a volume that is not tied to one. The Node may be gone. */
+    public @Nullable String of(PersistentVolume volume) {
+        var affinity = volume.getSpec().getNodeAffinity();
+        if (affinity == null) {
+            return null;
+        }
+        var hostname =
+                affinity.getRequired().getNodeSelectorTerms().stream()
+                        .flatMap(term -> term.getMatchExpressions().stream())
+                        .filter(each -> each.getKey().equals(HOSTNAME))
+                        .flatMap(each -> each.getValues().stream())
+                        .findFirst()
+                        .orElse(null);
+        return nodes.list().stream()
+                .filter(node -> hostname(node).equals(hostname))
+                .map(node -> node.getMetadata().getName())
+                .findFirst()
+                .orElse(hostname);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.kaptan.controller.dynamic;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+/** Asks the server what it serves: each resource in the version that its group prefers. */
+public final class DiscoveryClient {
+    private final DynamicClient client;
+
+    public DiscoveryClient(DynamicClient client) {
+        this.client = client;
+    }
+
+    /**
+     * The discovered resources.
+     *
+     * @param failed versions whose resources could not be read, as with an aggregated API that is
+     *     down; do not treat their objects as absent
+     */
+    public record DiscoveredResources(List<ApiResource> resources, List<String> failed) {
+        public DiscoveredResources {
+            resources = List.copyOf(resources);
+            failed = List.copyOf(failed);
+        }
+    }
+
+    /**
+     * All top-level resources, in two requests.
+     *
+     * @throws KubernetesClientException when the server's documents cannot be read
+     */
+    public DiscoveredResources resources() throws InterruptedException {
+        var resources = new ArrayList<ApiResource>();
+        var failed = new ArrayList<String>();
+        for (var path : List.of("/api", "/apis")) {
+            for (var group : document(path).items()) {
+                add(group, resources, failed);
+            }
+        }
+        return new DiscoveredResources(resources, failed);
+    }
+
+    /** Another document must not be taken for a server that serves nothing. */
+    private DiscoveryDocument document(String path) throws InterruptedException {
+        var document = client.read(path, DiscoveryDocument.ACCEPT, DiscoveryDocument.class);
+        if (!DiscoveryDocument.KIND.equals(document.kind())) {
+            throw new KubernetesClientException(
+                    path + " is of kind " + document.kind() + ", not " + DiscoveryDocument.KIND);
+        }
+        return document;
+    }
+
+    private static void add(
+            DiscoveryDocument.Group group, List<ApiResource> into, List<String> failed) {
+        var seen = new HashSet<String>();
+        for (var version : group.versions()) {
+            var name = version.version();
+            var apiVersion = group.name().isEmpty() ? name : group.name() + "/" + name;
+            if (version.stale()) {
+                failed.add(apiVersion);
+                continue;
+            }
+            for (var each : version.resources()) {
+                var resource = each.in(apiVersion);
+                if (seen.add(resource.plural())) {
+                    into.add(resource);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.kaptan.controller.endpointslice;
+
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.controller.loop.ControllerContext;
+
+import io.fabric8.kubernetes.api.model.Endpoints;
+import io.fabric8.kubernetes.api.model.Service;
+
+import java.util.Map;
+
+/**
+ * The loop over Endpoints that users write for Services without a selector. Service proxies read
+ * slices only.
+ */
+public final class EndpointSliceMirroringController implements ControlLoop {
+    private static final int WORKERS = 5;
+    private static final String SKIP = "endpointslice.kubernetes.io/skip-mirror";
+    private static final String LEADER = "control-plane.alpha.kubernetes.io/leader";
+
+    private final Informer<Service> services;
+    private final Informer<Endpoints> endpoints;
+    private final Controller<ObjectKey> controller;
+    private final ManagedEndpointSlices slices;
+
+    public EndpointSliceMirroringController(ControllerContext shared) {
+        var context = shared.of("endpointslicemirroring-controller");
+        controller =
+                context.controllers()
+                        .controller("endpoint_slice_mirroring", WORKERS, this::reconcile);
+        services = context.informers().of(Service.class);
+        endpoints = context.informers().of(Endpoints.class);
+        slices = new ManagedEndpointSlices(EndpointSliceMirroringPlanner.MANAGER, context, controller.queue());
+        services.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        endpoints.handle(InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+    }
+
+    @Override
+    public void start() {
+        controller.start();
+    }
+
+    @Override
+    public void close() {
+        controller.close();
+    }
+
+    private ReconcileResult reconcile(ObjectKey key) {
+        if (!slices.current(key)) {
+            return ReconcileResult.retry();
+        }
+        var present = endpoints.store().get(key);
+        var service = services.store().get(key);
+        boolean mirrored =
+                present != null && isMirrored(present) && service != null && isManual(service);
+        EndpointSliceMirroringPlanner.plan(mirrored ? present : null, slices.of(key)).forEach(slices::carryOut);
+        return ReconcileResult.done();
+    }
+
+    private static boolean isManual(Service service) {
+        Map<String, String> selector = service.getSpec().getSelector();
+        return selector == null || selector.isEmpty();
+    }
+
+    /** Records of old leader elections are no endpoints. */
+    private static boolean isMirrored(Endpoints endpoints) {
+        var labels = endpoints.getMetadata().getLabels();
+        var annotations = endpoints.getMetadata().getAnnotations();
+        return !OwnerReferences.terminating(endpoints)
+                && (labels == null || !"true".equals(labels.get(SKIP)))
+                && (annotations == null || !annotations.containsKey(LEADER));
+    }
+}

@@ -1,0 +1,168 @@
+package dev.kaptan.controller.endpointslice;
+
+import dev.kaptan.client.meta.OwnerReferences;
+
+import io.fabric8.kubernetes.api.model.EndpointAddress;
+import io.fabric8.kubernetes.api.model.EndpointSubset;
+import io.fabric8.kubernetes.api.model.Endpoints;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Copies an Endpoints object that a user wrote into slices. Pure: reads the snapshot, never the
+ * API.
+ */
+final class EndpointSliceMirroringPlanner {
+    static final String MANAGER = "endpointslicemirroring-controller.k8s.io";
+
+    /** Upstream's mirroring-max-endpoints-per-subset; what is beyond is left out. */
+    static final int PER_SUBSET = 1000;
+
+    private static final List<String> NOT_COPIED =
+            List.of(
+                    "kubectl.kubernetes.io/last-applied-configuration",
+                    "endpoints.kubernetes.io/last-change-trigger-time");
+
+    private EndpointSliceMirroringPlanner() {}
+
+    /**
+     * The writes to make.
+     *
+     * @param endpoints null where nothing is to be mirrored
+     * @param existing the slices of the same Service that this controller manages
+     */
+    static List<EndpointSliceStep> plan(@Nullable Endpoints endpoints, List<EndpointSlice> existing) {
+        var left = new ArrayList<>(existing);
+        var missing = new ArrayList<EndpointSlice>();
+        for (var wanted : endpoints == null ? Set.<EndpointSlice>of() : slices(endpoints)) {
+            if (take(left, slice -> same(slice, wanted)) == null) {
+                missing.add(wanted);
+            }
+        }
+        var steps = new ArrayList<EndpointSliceStep>();
+        for (var wanted : missing) {
+            var reused =
+                    take(left, slice -> slice.getAddressType().equals(wanted.getAddressType()));
+            steps.add(
+                    reused == null
+                            ? new EndpointSliceStep.Create(wanted)
+                            : new EndpointSliceStep.Update(with(reused, wanted)));
+        }
+        left.forEach(slice -> steps.add(new EndpointSliceStep.Delete(slice)));
+        return steps;
+    }
+
+    /** Takes the first slice out that fits; null where none does. */
+    private static @Nullable EndpointSlice take(
+            List<EndpointSlice> slices, Predicate<EndpointSlice> fits) {
+        var found = slices.stream().filter(fits).findFirst().orElse(null);
+        slices.remove(found);
+        return found;
+    }
+
+    private static boolean same(EndpointSlice slice, EndpointSlice wanted) {
+        return with(slice, wanted).equals(slice);
+    }
+
+    /** A slice with the content of another. */
+    private static EndpointSlice with(EndpointSlice slice, EndpointSlice content) {
+        return new EndpointSliceBuilder(slice)
+                .editMetadata()
+                .withLabels(content.getMetadata().getLabels())
+                .withAnnotations(content.getMetadata().getAnnotations())
+                .endMetadata()
+                .withAddressType(content.getAddressType())
+                .withPorts(content.getPorts())
+                .withEndpoints(content.getEndpoints())
+                .build();
+    }
+
+    /** Equal subsets, which the API allows, have one slice. */
+    private static Set<EndpointSlice> slices(Endpoints endpoints) {
+        var slices = new LinkedHashSet<EndpointSlice>();
+        for (var subset : endpoints.getSubsets()) {
+            for (var type : List.of("IPv4", "IPv6")) {
+                var mirrored = mirrored(subset, type);
+                if (!mirrored.isEmpty()) {
+                    slices.add(slice(endpoints, subset, type, mirrored));
+                }
+            }
+        }
+        return slices;
+    }
+
+    private static List<Endpoint> mirrored(EndpointSubset subset, String type) {
+        var endpoints = new ArrayList<Endpoint>();
+        subset.getAddresses().stream()
+                .filter(address -> type(address).equals(type))
+                .forEach(address -> endpoints.add(endpoint(address, true)));
+        subset.getNotReadyAddresses().stream()
+                .filter(address -> type(address).equals(type))
+                .forEach(address -> endpoints.add(endpoint(address, false)));
+        return endpoints.subList(0, Math.min(endpoints.size(), PER_SUBSET));
+    }
+
+    private static String type(EndpointAddress address) {
+        return address.getIp().contains(":") ? "IPv6" : "IPv4";
+    }
+
+    private static Endpoint endpoint(EndpointAddress address, boolean ready) {
+        return new EndpointBuilder()
+                .withAddresses(address.getIp())
+                .withHostname(address.getHostname())
+                .withNodeName(address.getNodeName())
+                .withTargetRef(address.getTargetRef())
+                .withNewConditions()
+                .withReady(ready)
+                .endConditions()
+                .build();
+    }
+
+    private static EndpointSlice slice(
+            Endpoints endpoints, EndpointSubset subset, String type, List<Endpoint> mirrored) {
+        var metadata = endpoints.getMetadata();
+        var labels = copy(metadata.getLabels());
+        labels.put(EndpointSliceTemplate.SERVICE_NAME, metadata.getName());
+        labels.put(EndpointSliceTemplate.MANAGED_BY, MANAGER);
+        var annotations = copy(metadata.getAnnotations());
+        annotations.keySet().removeAll(NOT_COPIED);
+        return new EndpointSliceBuilder()
+                .withNewMetadata()
+                .withGenerateName(metadata.getName() + "-")
+                .withNamespace(metadata.getNamespace())
+                .withLabels(labels)
+                .withAnnotations(annotations)
+                .withOwnerReferences(OwnerReferences.controllerReference(endpoints))
+                .endMetadata()
+                .withAddressType(type)
+                .withPorts(subset.getPorts().stream().map(EndpointSliceMirroringPlanner::port).toList())
+                .withEndpoints(mirrored)
+                .build();
+    }
+
+    private static Map<String, String> copy(@Nullable Map<String, String> map) {
+        return new HashMap<>(map == null ? Map.of() : map);
+    }
+
+    private static EndpointPort port(io.fabric8.kubernetes.api.model.EndpointPort port) {
+        return new EndpointPort(
+                port.getAppProtocol(),
+                Objects.requireNonNullElse(port.getName(), ""),
+                port.getPort(),
+                Objects.requireNonNullElse(port.getProtocol(), "TCP"));
+    }
+}

@@ -1,0 +1,181 @@
+package dev.kaptan.controller.endpointslice;
+
+import dev.kaptan.controller.services.ServicePorts;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Brings the slices of a Service to hold its Pods. Pure: reads the snapshot, never the API.
+ *
+ * <p>An endpoint stays in its slice while it can: every slice that changes is sent to every node.
+ * New ones go into slices that change anyway, then into the fullest that has room for all of them.
+ */
+final class EndpointSlicePlanner {
+    /** Upstream's max-endpoints-per-slice. */
+    static final int PER_SLICE = 100;
+
+    private final EndpointSliceTemplate template;
+    private final Deque<EndpointSlice> created = new ArrayDeque<>();
+    private final List<EndpointSlice> updated = new ArrayList<>();
+    private final Deque<EndpointSlice> deleted = new ArrayDeque<>();
+
+    private EndpointSlicePlanner(Service service) {
+        template = new EndpointSliceTemplate(service);
+    }
+
+    /**
+     * The writes to make.
+     *
+     * @param pods those that the Service selects
+     * @param existing the Service's slices that this controller manages
+     */
+    static List<EndpointSliceStep> plan(
+            Service service,
+            List<Pod> pods,
+            Function<String, @Nullable Node> nodes,
+            List<EndpointSlice> existing) {
+        var planner = new EndpointSlicePlanner(service);
+        planner.run(grouped(service, pods, nodes), existing);
+        return planner.steps();
+    }
+
+    /** Endpoints by their ports and then by Pod; those of one slice share their ports. */
+    private static Map<List<ServicePorts.ResolvedPort>, Map<String, Endpoint>> grouped(
+            Service service, List<Pod> pods, Function<String, @Nullable Node> nodes) {
+        Map<List<ServicePorts.ResolvedPort>, Map<String, Endpoint>> groups = new LinkedHashMap<>();
+        for (var pod : pods) {
+            if (PodEndpoints.publishable(pod)) {
+                var nodeName = pod.getSpec().getNodeName();
+                var node = nodeName == null ? null : nodes.apply(nodeName);
+                groups.computeIfAbsent(
+                                ServicePorts.on(pod, service), ports -> new LinkedHashMap<>())
+                        .put(pod.getMetadata().getUid(), PodEndpoints.of(pod, service, node));
+            }
+        }
+        return groups;
+    }
+
+    private void run(
+            Map<List<ServicePorts.ResolvedPort>, Map<String, Endpoint>> groups,
+            List<EndpointSlice> existing) {
+        Map<List<ServicePorts.ResolvedPort>, List<EndpointSlice>> byPorts = new HashMap<>();
+        for (var slice : existing) {
+            byPorts.computeIfAbsent(EndpointSliceTemplate.ports(slice), ports -> new ArrayList<>())
+                    .add(slice);
+        }
+        groups.forEach((ports, wanted) -> {
+            var slices = byPorts.remove(ports);
+            fill(ports, wanted, slices == null ? List.of() : slices);
+        });
+        byPorts.values().forEach(deleted::addAll);
+        if (deleted.size() == existing.size() && created.isEmpty()) {
+            keepPlaceholder();
+        }
+    }
+
+    /** A Service without endpoints keeps one empty slice, which tells it from one unknown. */
+    private void keepPlaceholder() {
+        if (deleted.size() == 1 && isPlaceholder(deleted.getFirst())) {
+            deleted.clear();
+        } else {
+            created.add(template.create(List.of(), List.of()));
+        }
+    }
+
+    private boolean isPlaceholder(EndpointSlice slice) {
+        return slice.getEndpoints().isEmpty()
+                && slice.getPorts().isEmpty()
+                && template.labelled(slice);
+    }
+
+    /** A slice that would go takes the content of one that would come: one write, not two. */
+    private List<EndpointSliceStep> steps() {
+        while (!deleted.isEmpty() && !created.isEmpty()) {
+            updated.add(template.replace(deleted.removeFirst(), created.removeLast()));
+        }
+        var steps = new ArrayList<EndpointSliceStep>();
+        created.forEach(slice -> steps.add(new EndpointSliceStep.Create(slice)));
+        updated.forEach(slice -> steps.add(new EndpointSliceStep.Update(slice)));
+        deleted.forEach(slice -> steps.add(new EndpointSliceStep.Delete(slice)));
+        return steps;
+    }
+
+    private void fill(
+            List<ServicePorts.ResolvedPort> ports,
+            Map<String, Endpoint> wanted,
+            List<EndpointSlice> slices) {
+        var missing = new LinkedHashMap<>(wanted);
+        Map<EndpointSlice, List<Endpoint>> changed = new LinkedHashMap<>();
+        Map<EndpointSlice, List<Endpoint>> unchanged = new LinkedHashMap<>();
+        for (var slice : slices) {
+            var kept = keep(slice, missing);
+            if (kept.isEmpty()) {
+                deleted.add(slice);
+            } else {
+                boolean same = kept.equals(slice.getEndpoints()) && template.labelled(slice);
+                (same ? unchanged : changed).put(slice, kept);
+            }
+        }
+        var rest = new ArrayList<>(missing.values());
+        changed.values().forEach(endpoints -> move(rest, endpoints));
+        while (!rest.isEmpty()) {
+            var fullest = rest.size() < PER_SLICE ? fullest(unchanged, rest.size()) : null;
+            var endpoints = fullest == null ? null : unchanged.remove(fullest);
+            if (fullest == null || endpoints == null) {
+                var fresh = new ArrayList<Endpoint>();
+                move(rest, fresh);
+                created.add(template.create(ports, fresh));
+            } else {
+                move(rest, endpoints);
+                changed.put(fullest, endpoints);
+            }
+        }
+        changed.forEach((slice, endpoints) -> updated.add(template.update(slice, endpoints)));
+    }
+
+    /** Takes as many as there is room for. */
+    private static void move(List<Endpoint> rest, List<Endpoint> endpoints) {
+        int room = Math.clamp(PER_SLICE - endpoints.size(), 0, rest.size());
+        var added = rest.subList(0, room);
+        endpoints.addAll(added);
+        added.clear();
+    }
+
+    private static @Nullable EndpointSlice fullest(
+            Map<EndpointSlice, List<Endpoint>> slices, int more) {
+        return slices.entrySet().stream()
+                .filter(entry -> entry.getValue().size() + more <= PER_SLICE)
+                .max(Comparator.comparingInt(entry -> entry.getValue().size()))
+                .map(Map.Entry::getKey)
+                .orElse(null);
+    }
+
+    /** Those of the slice that are still wanted, as they are now; takes them off the missing. */
+    private static List<Endpoint> keep(EndpointSlice slice, Map<String, Endpoint> missing) {
+        var kept = new ArrayList<Endpoint>();
+        for (var endpoint : slice.getEndpoints()) {
+            var target = endpoint.getTargetRef();
+            var now = target == null ? null : missing.remove(target.getUid());
+            if (now != null) {
+                kept.add(now);
+            }
+        }
+        return kept;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.kaptan.controller.garbagecollector;
+
+import dev.kaptan.controller.dynamic.ApiResource;
+import dev.kaptan.controller.dynamic.DynamicClient;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+
+/** Objects as the server has them now, and the writes that garbage collection makes to them. */
+final class GarbageCollectorClient {
+    /** As upstream's cache of absent owners. */
+    private static final int REMEMBERED = 500;
+
+    private final DynamicClient client;
+    private final OwnerKindMapper resources;
+
+    /** A uid never comes back, so one request serves all dependents of a deleted owner. */
+    private final SequencedSet<ObjectIdentity> absent = new LinkedHashSet<>();
+
+    GarbageCollectorClient(DynamicClient client, OwnerKindMapper resources) {
+        this.client = client;
+        this.resources = resources;
+    }
+
+    /** The kind of an owner that the server does not serve, perhaps only for now. */
+    static final class UnknownKindException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        UnknownKindException(ObjectIdentity id) {
+            super("the server serves no " + id.kind() + " of " + id.apiVersion());
+        }
+    }
+
+    /**
+     * The object with exactly that uid, or null.
+     * @throws UnknownKindException if the kind is not served
+     * @throws dev.kaptan.client.connect.InvalidNameException if the name is no path segment
+     */
+    @Nullable ObjectMeta get(ObjectIdentity id) throws InterruptedException {
+        var resource = resource(id);
+        if (resource.namespaced() && id.namespace() == null) {
+            // What belongs to the cluster cannot have an owner in a namespace.
+            return null;
+        }
+        if (isKnownAbsent(id)) {
+            return null;
+        }
+        var found = client.get(path(resource, id));
+        if (found != null && found.getMetadata().getUid().equals(id.uid())) {
+            return found.getMetadata();
+        }
+        rememberAbsent(id);
+        return null;
+    }
+
+    private synchronized boolean isKnownAbsent(ObjectIdentity id) {
+        return absent.contains(id);
+    }
+
+    private synchronized void rememberAbsent(ObjectIdentity id) {
+        if (absent.add(id) && absent.size() > REMEMBERED) {
+            absent.removeFirst();
+        }
+    }
+
+    private ApiResource resource(ObjectIdentity id) {
+        var resource = resources.find(id);
+        if (resource == null) {
+            throw new UnknownKindException(id);
+        }
+        return resource;
+    }
+
+    private String path(ObjectIdentity id) {
+        return path(resource(id), id);
+    }
+
+    private static String path(ApiResource resource, ObjectIdentity id) {
+        return resource.path(resource.namespaced() ? id.namespace() : null, id.name());
+    }
+
+    /** Deletes it if it is still what was looked at. */
+    void delete(ObjectIdentity id, GarbageCollectionStep.PropagationPolicy policy, @Nullable String resourceVersion)
+            throws InterruptedException {
+        var preconditions = new HashMap<String, String>();
+        preconditions.put("uid", id.uid());
+        if (resourceVersion != null) {
+            preconditions.put("resourceVersion", resourceVersion);
+        }
+        client.delete(
+                path(id),
+                client.json(
+                        Map.of(
+                                "kind",
+                                "DeleteOptions",
+                                "apiVersion",
+                                "v1",
+                                "propagationPolicy",
+                                policy.wire(),
+                                "preconditions",
+                                preconditions)));
+    }
+
+    void setOwners(ObjectIdentity id, String resourceVersion, List<OwnerReference> owners)
+            throws InterruptedException {
+        patch(id, resourceVersion, "ownerReferences", new ArrayList<>(owners));
+    }
+
+    void setFinalizers(ObjectIdentity id, String resourceVersion, List<String> finalizers)
+            throws InterruptedException {
+        patch(id, resourceVersion, "finalizers", finalizers);
+    }
+
+    private void patch(ObjectIdentity id, String resourceVersion, String field, Object value)
+            throws InterruptedException {
+        var metadata = new HashMap<String, Object>();
+        metadata.put("uid", id.uid());
+        metadata.put("resourceVersion", resourceVersion);
+        metadata.put(field, value);
+        client.mergePatch(path(id), client.json(Map.of("metadata", metadata)));
+    }
+}

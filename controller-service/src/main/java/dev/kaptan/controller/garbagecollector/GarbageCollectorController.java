@@ -1,0 +1,68 @@
+package dev.kaptan.controller.garbagecollector;
+
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.client.workqueue.WorkQueue;
+import dev.kaptan.controller.dynamic.DiscoveryClient;
+import dev.kaptan.controller.dynamic.DynamicClient;
+import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.controller.loop.ControllerContext;
+
+import java.time.Duration;
+
+/** The loop over objects, and a slower one that follows what the server serves. */
+public final class GarbageCollectorController implements ControlLoop {
+    private static final int WORKERS = 20;
+    private static final Duration DISCOVERY_EVERY = Duration.ofSeconds(60);
+    private static final String DISCOVER = "discover";
+
+    private final DiscoveryClient discovery;
+    private final OwnerGraphBuilder monitors;
+    private final Controller<String> objects;
+    private final Controller<String> discoverer;
+
+    public GarbageCollectorController(ControllerContext shared) {
+        var context = shared.of("generic-garbage-collector");
+        var dynamic = new DynamicClient(context.client());
+        var graph = new OwnerGraph();
+        var resources = new OwnerKindMapper();
+        var collector =
+                new GarbageCollector(
+                        graph, new GarbageCollectorClient(dynamic, resources), this::queue, context.events());
+        discovery = new DiscoveryClient(dynamic);
+        monitors = new OwnerGraphBuilder(context.informers(), graph, resources, this::queue);
+        objects =
+                context.controllers()
+                        .controller(
+                                "garbage_collector_attempt_to_delete", WORKERS, collector::examine);
+        discoverer =
+                context.controllers().controller("garbage_collector_discovery", 1, this::discover);
+        context.informers()
+                .of(WatchedResource.metadata("apiextensions.k8s.io/v1", "customresourcedefinitions"))
+                .handle(InformerEventHandler.onAny(each -> discoverer.queue().add(DISCOVER)));
+    }
+
+    private WorkQueue<String> queue() {
+        return objects.queue();
+    }
+
+    @Override
+    public void start() {
+        discoverer.queue().add(DISCOVER);
+        discoverer.start();
+        objects.start();
+    }
+
+    @Override
+    public void close() {
+        discoverer.close();
+        objects.close();
+    }
+
+    private ReconcileResult discover(String key) throws InterruptedException {
+        monitors.follow(discovery.resources());
+        return ReconcileResult.again(DISCOVERY_EVERY);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.kaptan.controller.gateway;
+
+import dev.kaptan.controller.crd.BundledCrds;
+
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionBuilder;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersionBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+
+import java.util.List;
+
+/** The definitions of the kinds of the Gateway API that are served here. */
+final class GatewayApiCrds {
+
+    private static final String GROUP = "gateway.networking.k8s.io";
+    private static final String STABLE = "v1";
+    private static final String OLDER = "v1beta1";
+    private static final String GRANTS = "referencegrants";
+    private static final List<String> KINDS =
+            List.of("gatewayclasses", "gateways", "httproutes", GRANTS);
+
+    private GatewayApiCrds() {}
+
+    static BundledCrds of(KubernetesClient client) {
+        return new BundledCrds(
+                client,
+                GROUP,
+                List.of(STABLE, OLDER),
+                KINDS,
+                kind -> read(kind, client.getKubernetesSerialization()));
+    }
+
+    static CustomResourceDefinition read(String kind, KubernetesSerialization serialization) {
+        var definition = BundledCrds.read(GatewayApiCrds.class, kind, serialization);
+        return new CustomResourceDefinitionBuilder(definition)
+                .editSpec()
+                .withVersions(versions(definition.getSpec().getVersions().getFirst(), kind))
+                .endSpec()
+                .build();
+    }
+
+    /**
+     * Older releases store grants in the older version, and know no other: they must be able to
+     * take the place of this definition.
+     */
+    private static List<CustomResourceDefinitionVersion> versions(
+            CustomResourceDefinitionVersion stable, String kind) {
+        boolean older = kind.equals(GRANTS);
+        return List.of(
+                new CustomResourceDefinitionVersionBuilder(stable).withStorage(!older).build(),
+                new CustomResourceDefinitionVersionBuilder(stable)
+                        .withName(OLDER)
+                        .withStorage(older)
+                        .build());
+    }
+}

@@ -1,0 +1,63 @@
+package dev.kaptan.controller.gateway;
+
+import dev.kaptan.client.gateway.GatewayProblem;
+
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayClass;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayClassStatus;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayClassStatusBuilder;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.SupportedFeature;
+
+import java.util.List;
+
+/** What users are told of a GatewayClass. */
+final class GatewayClassStatusCalculator {
+
+    /** By their names in the conformance tests, in alphabetical order. */
+    private static final List<String> FEATURES =
+            List.of(
+                    "Gateway",
+                    "GatewayAddressEmpty",
+                    "GatewayHTTPListenerIsolation",
+                    "GatewayInfrastructurePropagation",
+                    "GatewayPort8080",
+                    "GatewayStaticAddresses",
+                    "HTTPRoute",
+                    "HTTPRoute303RedirectStatusCode",
+                    "HTTPRoute307RedirectStatusCode",
+                    "HTTPRoute308RedirectStatusCode",
+                    "HTTPRouteBackendProtocolWebSocket",
+                    "HTTPRouteBackendRequestHeaderModification",
+                    "HTTPRouteBackendTimeout",
+                    "HTTPRouteHostRewrite",
+                    "HTTPRouteMethodMatching",
+                    "HTTPRouteNamedRouteRule",
+                    "HTTPRouteParentRefPort",
+                    "HTTPRoutePathRedirect",
+                    "HTTPRoutePathRewrite",
+                    "HTTPRoutePortRedirect",
+                    "HTTPRouteQueryParamMatching",
+                    "HTTPRouteRequestTimeout",
+                    "HTTPRouteResponseHeaderModification",
+                    "HTTPRouteSchemeRedirect",
+                    "ReferenceGrant");
+
+    private GatewayClassStatusCalculator() {}
+
+    static GatewayClassStatus of(GatewayClass gatewayClass, String now) {
+        var status = gatewayClass.getStatus();
+        var problem =
+                gatewayClass.getSpec().getParametersRef() == null
+                        ? null
+                        : new GatewayProblem("InvalidParameters", "spec.parametersRef is not supported");
+        return new GatewayClassStatusBuilder()
+                .withConditions(
+                        new ConditionsEditor(
+                                        status == null ? null : status.getConditions(),
+                                        gatewayClass.getMetadata().getGeneration(),
+                                        now)
+                                .set("Accepted", "Accepted", "Gateways are served", problem)
+                                .all())
+                .withSupportedFeatures(FEATURES.stream().map(SupportedFeature::new).toList())
+                .build();
+    }
+}

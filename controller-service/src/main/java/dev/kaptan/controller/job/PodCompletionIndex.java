@@ -1,0 +1,39 @@
+package dev.kaptan.controller.job;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+/** The completion index that a Pod of an indexed Job carries, and how often it failed before. */
+final class PodCompletionIndex {
+    static final int NONE = -1;
+    static final String KEY = "batch.kubernetes.io/job-completion-index";
+    static final String FAILURES = "batch.kubernetes.io/job-index-failure-count";
+    static final String IGNORED = "batch.kubernetes.io/job-index-ignored-failure-count";
+
+    private PodCompletionIndex() {}
+
+    /** The index, or {@link #NONE}. */
+    static int of(Pod pod) {
+        return number(pod, KEY, NONE);
+    }
+
+    /** How many Pods of the index failed before this one, as far as they count. */
+    static int failuresBefore(Pod pod) {
+        return number(pod, FAILURES, 0);
+    }
+
+    /** How many Pods of the index failed before this one without being counted. */
+    static int ignoredBefore(Pod pod) {
+        return number(pod, IGNORED, 0);
+    }
+
+    private static int number(Pod pod, String annotation, int otherwise) {
+        var annotations = pod.getMetadata().getAnnotations();
+        var value = annotations == null ? null : annotations.get(annotation);
+        try {
+            int number = value == null ? otherwise : Integer.parseInt(value);
+            return number < 0 ? otherwise : number;
+        } catch (NumberFormatException malformed) {
+            return otherwise;
+        }
+    }
+}

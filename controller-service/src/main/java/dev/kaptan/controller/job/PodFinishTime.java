@@ -1,0 +1,69 @@
+package dev.kaptan.controller.job;
+
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.controller.pods.PodState;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+
+/** When a Pod ended, from which its back-off counts. */
+final class PodFinishTime {
+    private PodFinishTime() {}
+
+    /**
+     * The end of its last container; where not all have one, the time when it stopped being ready,
+     * was deleted or, at worst, was created.
+     */
+    static Instant of(Pod pod) {
+        var end = lastContainer(pod);
+        if (end == null) {
+            end = unreadySince(pod);
+        }
+        if (end == null) {
+            end = deleted(pod);
+        }
+        if (end == null) {
+            end = ApiTimestamps.parse(pod.getMetadata().getCreationTimestamp());
+        }
+        return end == null ? Instant.EPOCH : end;
+    }
+
+    private static @Nullable Instant lastContainer(Pod pod) {
+        if (pod.getStatus() == null) {
+            return null;
+        }
+        Instant last = null;
+        for (var container : pod.getStatus().getContainerStatuses()) {
+            var end = end(container);
+            if (end == null) {
+                return null;
+            }
+            last = last == null || end.isAfter(last) ? end : last;
+        }
+        return last;
+    }
+
+    private static @Nullable Instant end(ContainerStatus container) {
+        var state = container.getState();
+        return state == null || state.getTerminated() == null
+                ? null
+                : ApiTimestamps.parse(state.getTerminated().getFinishedAt());
+    }
+
+    private static @Nullable Instant unreadySince(Pod pod) {
+        var ready = PodState.condition(pod, "Ready");
+        return ready != null && "False".equals(ready.getStatus())
+                ? ApiTimestamps.parse(ready.getLastTransitionTime())
+                : null;
+    }
+
+    private static @Nullable Instant deleted(Pod pod) {
+        var deletion = ApiTimestamps.parse(pod.getMetadata().getDeletionTimestamp());
+        Long grace = pod.getMetadata().getDeletionGracePeriodSeconds();
+        return deletion == null ? null : deletion.minusSeconds(grace == null ? 0 : grace);
+    }
+}

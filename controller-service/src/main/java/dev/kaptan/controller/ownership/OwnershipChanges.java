@@ -1,0 +1,56 @@
+package dev.kaptan.controller.ownership;
+
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.client.meta.OwnerReferences;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What belongs to an owner, what should, and what no longer does.
+ *
+ * @param owned controlled by the owner and matched by its selector
+ * @param adopt orphans that its selector matches
+ * @param release controlled by it but no longer matched
+ */
+record OwnershipChanges<T extends HasMetadata>(List<T> owned, List<T> adopt, List<T> release) {
+    OwnershipChanges {
+        owned = List.copyOf(owned);
+        adopt = List.copyOf(adopt);
+        release = List.copyOf(release);
+    }
+
+    /**
+     * Sorts candidates of the owner's namespace. A terminating owner neither adopts nor releases.
+     *
+     * @param candidates at least those that the owner controls and those without a controller
+     */
+    static <T extends HasMetadata> OwnershipChanges<T> among(
+            List<T> candidates, HasMetadata owner, LabelSelector selector) {
+        var uid = owner.getMetadata().getUid();
+        boolean leaving = OwnerReferences.terminating(owner);
+        var owned = new ArrayList<T>();
+        var adopt = new ArrayList<T>();
+        var release = new ArrayList<T>();
+        for (var candidate : candidates) {
+            boolean matches = LabelSelectors.matches(selector, candidate.getMetadata().getLabels());
+            var controller = OwnerReferences.controllerOf(candidate);
+            boolean fixed = leaving || OwnerReferences.terminating(candidate);
+            if (controller == null) {
+                if (matches && !fixed) {
+                    adopt.add(candidate);
+                }
+            } else if (controller.getUid().equals(uid)) {
+                if (matches) {
+                    owned.add(candidate);
+                } else if (!fixed) {
+                    release.add(candidate);
+                }
+            }
+        }
+        return new OwnershipChanges<>(owned, adopt, release);
+    }
+}

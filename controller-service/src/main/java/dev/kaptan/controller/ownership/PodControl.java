@@ -1,0 +1,166 @@
+package dev.kaptan.controller.ownership;
+
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.controller.loop.ParallelWrites;
+import dev.kaptan.controller.loop.ParallelWrites.Result;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+/**
+ * Creates and deletes Pods of an owner: many writes at once, with Events about them and
+ * expectations of what the mirror will show.
+ */
+public final class PodControl {
+    private final KubernetesClient client;
+    private final ParallelWrites writes;
+    private final EventRecorder events;
+    private final ControllerExpectations expectations;
+    private final PodEventMessages wording;
+
+    PodControl(
+            KubernetesClient client,
+            ParallelWrites writes,
+            EventRecorder events,
+            ControllerExpectations expectations,
+            PodEventMessages wording) {
+        this.client = client;
+        this.writes = writes;
+        this.events = events;
+        this.expectations = expectations;
+        this.wording = wording;
+    }
+
+    /** A Pod of the template, controlled by the owner and named after it by the server. */
+    public static Pod podOf(HasMetadata owner, PodTemplateSpec template) {
+        var metadata = template.getMetadata();
+        return new PodBuilder()
+                .withNewMetadata()
+                .withNamespace(owner.getMetadata().getNamespace())
+                .withGenerateName(owner.getMetadata().getName() + "-")
+                .withLabels(metadata.getLabels())
+                .withAnnotations(metadata.getAnnotations())
+                .withFinalizers(metadata.getFinalizers())
+                .withOwnerReferences(OwnerReferences.controllerReference(owner))
+                .endMetadata()
+                .withSpec(template.getSpec())
+                .build();
+    }
+
+    /**
+     * Creates in batches of 1, 2, 4 and so on, each after the last succeeded, so that a template
+     * that the server refuses costs one request and not hundreds.
+     */
+    public PodWriteResult create(HasMetadata owner, List<Pod> pods) throws InterruptedException {
+        if (pods.isEmpty()) {
+            return PodWriteResult.nothing();
+        }
+        var key = ObjectKey.of(owner);
+        expectations.expectCreations(key, pods.size());
+        var created = new ArrayList<Pod>();
+        int done = 0;
+        for (int batch = 1; done < pods.size(); batch = Math.min(2 * batch, pods.size() - done)) {
+            var failure = createBatch(owner, pods.subList(done, done + batch), created);
+            done += batch;
+            if (failure != null) {
+                expectations.created(key, pods.size() - done);
+                return new PodWriteResult(created, failure);
+            }
+        }
+        return new PodWriteResult(created, null);
+    }
+
+    private @Nullable RuntimeException createBatch(
+            HasMetadata owner, List<Pod> pods, List<Pod> created) throws InterruptedException {
+        RuntimeException failure = null;
+        var creations =
+                pods.stream()
+                        .<Callable<Pod>>map(pod -> () -> client.resource(pod).create())
+                        .toList();
+        for (var result : writes.all(creations)) {
+            switch (result) {
+                case Result.Succeeded<Pod>(Pod pod) -> {
+                    created.add(pod);
+                    events.normal(
+                            owner,
+                            "SuccessfulCreate",
+                            wording.created(owner, pod.getMetadata().getName()));
+                }
+                case Result.Failed<Pod>(RuntimeException cause) -> {
+                    failure = cause;
+                    expectations.created(ObjectKey.of(owner), 1);
+                }
+            }
+        }
+        if (failure != null) {
+            events.warning(
+                    owner,
+                    "FailedCreate",
+                    wording.notCreated(
+                            owner,
+                            pods.getFirst().getMetadata().getName(),
+                            FailureMessage.of(failure)));
+        }
+        return failure;
+    }
+
+    /** Deletes all at once. */
+    public PodWriteResult delete(HasMetadata owner, List<Pod> pods) throws InterruptedException {
+        if (pods.isEmpty()) {
+            return PodWriteResult.nothing();
+        }
+        expectations.expectDeletions(ObjectKey.of(owner), uids(pods));
+        var deletions = pods.stream().<Callable<Pod>>map(pod -> () -> deleted(owner, pod)).toList();
+        var gone = new ArrayList<Pod>();
+        RuntimeException failure = null;
+        for (var result : writes.all(deletions)) {
+            switch (result) {
+                case Result.Succeeded<Pod>(Pod pod) -> gone.add(pod);
+                case Result.Failed<Pod>(RuntimeException cause) -> failure = cause;
+            }
+        }
+        return new PodWriteResult(gone, failure);
+    }
+
+    private Pod deleted(HasMetadata owner, Pod pod) {
+        var key = ObjectKey.of(owner);
+        try {
+            // The client reports a Pod that is gone already as an empty answer, not as a failure.
+            if (client.resource(pod).delete().isEmpty()) {
+                expectations.deleted(key, pod.getMetadata().getUid());
+            }
+        } catch (KubernetesClientException refused) {
+            expectations.deleted(key, pod.getMetadata().getUid());
+            events.warning(
+                    owner,
+                    "FailedDelete",
+                    wording.notDeleted(
+                            owner, pod.getMetadata().getName(), FailureMessage.of(refused)));
+            throw refused;
+        }
+        events.normal(
+                owner, "SuccessfulDelete", wording.deleted(owner, pod.getMetadata().getName()));
+        return pod;
+    }
+
+    private static Set<String> uids(List<Pod> pods) {
+        return pods.stream()
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,54 @@
+package dev.kaptan.controller.persistentvolume;
+
+import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.volume.StorageClasses;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.loop.BuiltInObjects;
+import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.controller.loop.ControllerContext;
+
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+
+/**
+ * Creates the StorageClass {@code standard} whenever none of that name exists. It is the default
+ * one unless the cluster has another. An existing class is never changed.
+ */
+public final class DefaultStorageClassController implements ControlLoop {
+    private static final String NAME = "standard";
+
+    private final ControllerContext context;
+    private final Store<StorageClass> classes;
+    private final Controller<String> controller;
+
+    public DefaultStorageClassController(ControllerContext shared) {
+        var context = shared.of("kaptan-volume-provisioner");
+        this.context = context;
+        classes = context.informers().of(StorageClass.class).store();
+        controller = context.controllers().controller("standard_class", 1, this::make);
+        BuiltInObjects.afterDeletion(
+                context.informers().of(StorageClass.class), NAME::equals, controller.queue(), NAME);
+    }
+
+    @Override
+    public void start() {
+        controller.start();
+        controller.queue().add(NAME);
+    }
+
+    @Override
+    public void close() {
+        controller.close();
+    }
+
+    private ReconcileResult make(String name) {
+        if (classes.get(null, name) == null) {
+            var standard = DirectoryStorageClass.standard();
+            if (StorageClasses.standard(classes.list()) != null) {
+                standard.getMetadata().getAnnotations().clear();
+            }
+            var made = context.client().resource(standard).create();
+        }
+        return ReconcileResult.done();
+    }
+}

@@ -1,0 +1,245 @@
+package dev.kaptan.controller.persistentvolume;
+
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.volume.PersistentVolumeMatcher;
+import dev.kaptan.client.volume.StorageClasses;
+import static dev.kaptan.client.volume.StorageAnnotations.BIND_COMPLETED;
+import static dev.kaptan.client.volume.StorageAnnotations.PROVISIONER;
+import static dev.kaptan.client.volume.StorageAnnotations.SELECTED_NODE;
+
+
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Brings a claim to its volume, by the rules and with the words of upstream's binder. Pure. */
+final class PvcBindingPlanner {
+
+    private PvcBindingPlanner() {}
+
+    static List<VolumeBindingStep> plan(PvcBindingState view) {
+        boolean filling = DirectoryStorageClass.isBeingFilled(view.claim());
+        if (view.annotation(BIND_COMPLETED) != null) {
+            return filling ? List.of(new VolumeBindingStep.RemovePopulatingFinalizer(view.claim())) : bound(view);
+        }
+        if (OwnerReferences.terminating(view.claim())) {
+            return filling
+                    ? List.of(new VolumeBindingStep.AbandonCopy(view.claim(), view.annotation(SELECTED_NODE)))
+                    : List.of();
+        }
+        return view.volumeName().isEmpty() ? anyVolume(view) : namedVolume(view);
+    }
+
+    private static List<VolumeBindingStep> bound(PvcBindingState view) {
+        var volume = view.volume();
+        if (view.volumeName().isEmpty()) {
+            return lost(
+                    view.claim(),
+                    "ClaimLost",
+                    "Bound claim has lost reference to PersistentVolume. Data on the volume is"
+                            + " lost!");
+        }
+        if (volume == null) {
+            return lost(
+                    view.claim(),
+                    "ClaimLost",
+                    "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
+        }
+        return volume.getSpec().getClaimRef() == null || PersistentVolumeMatcher.isHeldFor(volume, view.claim())
+                ? bind(view.claim(), volume)
+                : lost(
+                        view.claim(),
+                        "ClaimMisbound",
+                        "Two claims are bound to the same volume, this one is bound incorrectly");
+    }
+
+    private static List<VolumeBindingStep> lost(PersistentVolumeClaim claim, String reason, String message) {
+        return phase(claim).equals("Lost")
+                ? List.of()
+                : List.of(
+                        new VolumeBindingStep.SetClaimPhase(claim, "Lost", null),
+                        new VolumeBindingStep.RecordEvent(claim, true, reason, message));
+    }
+
+    private static List<VolumeBindingStep> anyVolume(PvcBindingState view) {
+        if (StorageClasses.of(view.claim()) == null && view.standard() != null) {
+            return List.of(
+                    new VolumeBindingStep.SetClass(view.claim(), view.standard().getMetadata().getName()));
+        }
+        boolean delayed = StorageClasses.delaysBinding(view.storageClass());
+        var best = PersistentVolumeMatcher.best(view.claim(), view.candidates(), volume -> true, delayed);
+        if (best != null) {
+            return bind(view.claim(), best);
+        }
+        if (delayed && view.annotation(SELECTED_NODE) == null && !hasItsNode(view)) {
+            return pending(view.claim(), waiting(view));
+        }
+        var name = StorageClasses.of(view.claim());
+        return name == null || name.isEmpty()
+                ? pending(
+                        view.claim(),
+                        new VolumeBindingStep.RecordEvent(
+                                view.claim(),
+                                false,
+                                "FailedBinding",
+                                "no persistent volumes available for this claim and no storage"
+                                        + " class is set"))
+                : provisioned(view, name);
+    }
+
+    /** Where a directory's content lies it is made, whichever Pod comes first. */
+    private static boolean hasItsNode(PvcBindingState view) {
+        return view.storageClass() != null
+                && view.storageClass().getProvisioner().equals(DirectoryStorageClass.PROVISIONER)
+                && DataSourceResolver.isNamedBy(view.claim());
+    }
+
+    private static VolumeBindingStep waiting(PvcBindingState view) {
+        var pods = view.waitingPods();
+        return pods.isEmpty()
+                ? new VolumeBindingStep.RecordEvent(
+                        view.claim(),
+                        false,
+                        "WaitForFirstConsumer",
+                        "waiting for first consumer to be created before binding")
+                : new VolumeBindingStep.RecordEvent(
+                        view.claim(),
+                        false,
+                        "WaitForPodScheduled",
+                        "waiting for %s %s to be scheduled"
+                                .formatted(
+                                        pods.size() == 1 ? "pod" : "pods", String.join(",", pods)));
+    }
+
+    private static List<VolumeBindingStep> provisioned(PvcBindingState view, String name) {
+        var claim = view.claim();
+        var storageClass = view.storageClass();
+        if (storageClass == null) {
+            return pending(
+                    claim, failed(claim, "storageclass.storage.k8s.io \"" + name + "\" not found"));
+        }
+        var provisioner = storageClass.getProvisioner();
+        if (provisioner.startsWith("kubernetes.io/")) {
+            return pending(claim, failed(claim, "no volume plugin matched name: " + provisioner));
+        }
+        var steps = new ArrayList<VolumeBindingStep>();
+        if (!provisioner.equals(view.annotation(PROVISIONER))) {
+            steps.add(new VolumeBindingStep.AnnotateProvisioner(claim, provisioner));
+        }
+        steps.add(
+                provisioner.equals(DirectoryStorageClass.PROVISIONER)
+                        ? new VolumeBindingStep.Provision(claim, storageClass, view.annotation(SELECTED_NODE))
+                        : new VolumeBindingStep.RecordEvent(
+                                claim, false, "ExternalProvisioning", external(provisioner)));
+        return pending(claim, steps);
+    }
+
+    private static String external(String provisioner) {
+        return ("Waiting for a volume to be created either by the external provisioner '%s' or"
+                    + " manually by the system administrator. If volume creation is delayed, please"
+                    + " verify that the provisioner is running and correctly registered.")
+                .formatted(provisioner);
+    }
+
+    static VolumeBindingStep.RecordEvent failed(PersistentVolumeClaim claim, String message) {
+        return new VolumeBindingStep.RecordEvent(claim, true, "ProvisioningFailed", message);
+    }
+
+    private static List<VolumeBindingStep> namedVolume(PvcBindingState view) {
+        var claim = view.claim();
+        var volume = view.volume();
+        if (volume == null) {
+            return pending(claim, List.of());
+        }
+        if (PersistentVolumeMatcher.isHeldFor(volume, claim)) {
+            return bind(claim, volume);
+        }
+        var name = volume.getMetadata().getName();
+        if (volume.getSpec().getClaimRef() != null) {
+            var message = "volume \"%s\" already bound to a different claim.".formatted(name);
+            return pending(claim, new VolumeBindingStep.RecordEvent(claim, true, "FailedBinding", message));
+        }
+        var mismatch = PersistentVolumeMatcher.mismatch(volume, claim);
+        return mismatch == null
+                ? bind(claim, volume)
+                : pending(
+                        claim,
+                        new VolumeBindingStep.RecordEvent(
+                                claim,
+                                true,
+                                "VolumeMismatch",
+                                "Cannot bind to requested volume \"%s\": %s"
+                                        .formatted(name, mismatch)));
+    }
+
+    private static List<VolumeBindingStep> pending(PersistentVolumeClaim claim, VolumeBindingStep step) {
+        return pending(claim, List.of(step));
+    }
+
+    private static List<VolumeBindingStep> pending(PersistentVolumeClaim claim, List<VolumeBindingStep> steps) {
+        if (phase(claim).equals("Pending")) {
+            return steps;
+        }
+        var all = new ArrayList<>(steps);
+        all.addFirst(new VolumeBindingStep.SetClaimPhase(claim, "Pending", null));
+        return all;
+    }
+
+    /** The volume learns first whose it is: a claim that names a volume never gets another one. */
+    private static List<VolumeBindingStep> bind(PersistentVolumeClaim claim, PersistentVolume volume) {
+        var steps = new ArrayList<VolumeBindingStep>();
+        var holder = volume.getSpec().getClaimRef();
+        if (holder == null || !claim.getMetadata().getUid().equals(holder.getUid())) {
+            steps.add(new VolumeBindingStep.SetClaimRef(volume, claim));
+        }
+        if (!PersistentVolumePlanner.phase(volume).equals("Bound")) {
+            steps.add(new VolumeBindingStep.SetVolumePhase(volume, "Bound", ""));
+        }
+        var name = volume.getMetadata().getName();
+        if (!name.equals(claim.getSpec().getVolumeName())
+                || StorageClasses.annotation(claim, BIND_COMPLETED) == null) {
+            steps.add(new VolumeBindingStep.BindClaim(claim, name));
+        }
+        if (PersistentVolumePlanner.isDirectory(volume)
+                && PersistentVolumeMatcher.requested(claim).compareTo(PersistentVolumeMatcher.capacity(volume)) > 0) {
+            var requests = claim.getSpec().getResources().getRequests();
+            steps.add(new VolumeBindingStep.ExpandVolume(volume, Objects.requireNonNull(requests.get("storage"))));
+        } else if (!phase(claim).equals("Bound")
+                || PersistentVolumePlanner.isDirectory(volume) && !showsCapacity(claim, volume)) {
+            steps.add(new VolumeBindingStep.SetClaimPhase(claim, "Bound", volume));
+        } else if (volume.getSpec().getCsi() != null && wantsMore(claim)) {
+            steps.add(
+                    new VolumeBindingStep.RecordEvent(
+                            claim,
+                            false,
+                            "ExternalExpanding",
+                            "waiting for an external controller to expand this PVC"));
+        }
+        return steps;
+    }
+
+    /** The claim shows its new size when the file system has grown, which others see to. */
+    private static boolean wantsMore(PersistentVolumeClaim claim) {
+        var capacity = claim.getStatus().getCapacity();
+        var shown = capacity == null ? null : capacity.get("storage");
+        return shown != null
+                && PersistentVolumeMatcher.requested(claim).compareTo(Quantity.getAmountInBytes(shown)) > 0;
+    }
+
+    private static boolean showsCapacity(PersistentVolumeClaim claim, PersistentVolume volume) {
+        var capacity = claim.getStatus().getCapacity();
+        return capacity != null && capacity.equals(volume.getSpec().getCapacity());
+    }
+
+    static String phase(PersistentVolumeClaim claim) {
+        var status = claim.getStatus();
+        @Nullable String phase = status == null ? null : status.getPhase();
+        return phase == null ? "" : phase;
+    }
+}

@@ -1,0 +1,199 @@
+package dev.kaptan.controller.persistentvolume;
+
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.client.meta.ObjectReferences;
+import dev.kaptan.controller.dynamic.DynamicClient;
+import static dev.kaptan.client.volume.StorageAnnotations.BETA_PROVISIONER;
+import static dev.kaptan.client.volume.StorageAnnotations.BIND_COMPLETED;
+import static dev.kaptan.client.volume.StorageAnnotations.BOUND_BY_CONTROLLER;
+import static dev.kaptan.client.volume.StorageAnnotations.PROVISIONER;
+import static dev.kaptan.client.volume.StorageAnnotations.SELECTED_NODE;
+
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Carries out steps. Those that decide whose a volume is name the version that the plan saw: of two
+ * that want the same volume one is refused, and plans again.
+ */
+final class VolumeBindingExecutor {
+    private static final String STATUS = "/status";
+
+    private final DynamicClient client;
+    private final DirectoryProvisioner provisioner;
+    private final EventRecorder events;
+
+    VolumeBindingExecutor(DynamicClient client, DirectoryProvisioner provisioner, EventRecorder events) {
+        this.client = client;
+        this.provisioner = provisioner;
+        this.events = events;
+    }
+
+    /** Returns when to go on with the step; null once it is done. */
+    @Nullable Duration carryOut(VolumeBindingStep step) throws InterruptedException {
+        if (step instanceof VolumeBindingStep.Provision provision) {
+            return provision(provision);
+        }
+        write(step);
+        return null;
+    }
+
+    private void write(VolumeBindingStep step) throws InterruptedException {
+        switch (step) {
+            case VolumeBindingStep.SetClass(var claim, var name) ->
+                    patch(claim, Map.of(), Map.of("storageClassName", name));
+            case VolumeBindingStep.SetClaimRef(var volume, var claim) -> hold(volume, claim);
+            case VolumeBindingStep.BindClaim(var claim, var volume) -> bind(claim, volume);
+            case VolumeBindingStep.SetClaimPhase phase -> claimPhase(phase);
+            case VolumeBindingStep.AnnotateProvisioner(var claim, var name) ->
+                    patch(claim, Map.of(PROVISIONER, name, BETA_PROVISIONER, name), Map.of());
+            case VolumeBindingStep.Provision provision -> throw new IllegalArgumentException("not a write");
+            case VolumeBindingStep.AbandonCopy abandoned -> {
+                provisioner.abandon(abandoned);
+                unmark(abandoned.claim());
+            }
+            case VolumeBindingStep.RemovePopulatingFinalizer(var claim) -> unmark(claim);
+            case VolumeBindingStep.ExpandVolume(var volume, var size) ->
+                    patch(volume, Map.of(), Map.of("capacity", Map.of("storage", size)));
+            case VolumeBindingStep.SetVolumePhase(var volume, var phase, var message) ->
+                    client.update(
+                            path(volume),
+                            STATUS,
+                            client.json(
+                                    Map.of("status", Map.of("phase", phase, "message", message))));
+            case VolumeBindingStep.UnbindVolume(var volume, var entirely) -> release(volume, entirely);
+            case VolumeBindingStep.SetProvisionerFinalizer(var volume, var guarded) -> guard(volume, guarded);
+            case VolumeBindingStep.DeleteVolume(var volume) -> delete(volume);
+            case VolumeBindingStep.RecordEvent(var object, var warning, var reason, var message) -> {
+                if (warning) {
+                    events.warning(object, reason, message);
+                } else {
+                    events.normal(object, reason, message);
+                }
+            }
+        }
+    }
+
+    private void hold(PersistentVolume volume, PersistentVolumeClaim claim)
+            throws InterruptedException {
+        boolean chosen = volume.getSpec().getClaimRef() == null;
+        patch(
+                volume,
+                chosen ? Map.of(BOUND_BY_CONTROLLER, "yes") : Map.of(),
+                Map.of("claimRef", ObjectReferences.toVersion(claim)));
+    }
+
+    private void bind(PersistentVolumeClaim claim, String volume) throws InterruptedException {
+        var annotations = new HashMap<String, String>();
+        annotations.put(BIND_COMPLETED, "yes");
+        if (!volume.equals(claim.getSpec().getVolumeName())) {
+            annotations.put(BOUND_BY_CONTROLLER, "yes");
+        }
+        patch(claim, annotations, Map.of("volumeName", volume));
+    }
+
+    private void claimPhase(VolumeBindingStep.SetClaimPhase step) throws InterruptedException {
+        var status = new HashMap<String, Object>();
+        status.put("phase", step.phase());
+        if (step.volume() != null) {
+            status.put("accessModes", step.volume().getSpec().getAccessModes());
+            status.put("capacity", step.volume().getSpec().getCapacity());
+        }
+        client.update(path(step.claim()), STATUS, client.json(Map.of("status", status)));
+    }
+
+    private @Nullable Duration provision(VolumeBindingStep.Provision step) throws InterruptedException {
+        if (provisioner.lostNode(step)) {
+            client.update(
+                    path(step.claim()),
+                    "",
+                    "{\"metadata\":{\"annotations\":{\"" + SELECTED_NODE + "\":null}}}");
+            return null;
+        }
+        return provisioner.provision(step);
+    }
+
+    private void unmark(PersistentVolumeClaim claim) throws InterruptedException {
+        var metadata =
+                Map.of(
+                        "resourceVersion",
+                        claim.getMetadata().getResourceVersion(),
+                        "finalizers",
+                        DirectoryStorageClass.marked(claim, false));
+        client.update(path(claim), "", client.json(Map.of("metadata", metadata)));
+    }
+
+    private void release(PersistentVolume volume, boolean entirely) throws InterruptedException {
+        var version = volume.getMetadata().getResourceVersion();
+        client.update(
+                path(volume),
+                "",
+                entirely
+                        ? ("{\"metadata\":{\"resourceVersion\":\"%s\",\"annotations\":{\"%s\":null}},"
+                               + "\"spec\":{\"claimRef\":null}}")
+                                .formatted(version, BOUND_BY_CONTROLLER)
+                        : ("{\"metadata\":{\"resourceVersion\":\"%s\"},"
+                               + "\"spec\":{\"claimRef\":{\"uid\":null,\"resourceVersion\":null}}}")
+                                .formatted(version));
+    }
+
+    private void guard(PersistentVolume volume, boolean guarded) throws InterruptedException {
+        var finalizers = new ArrayList<>(volume.getMetadata().getFinalizers());
+        finalizers.remove(DirectoryStorageClass.GUARD);
+        if (guarded) {
+            finalizers.add(DirectoryStorageClass.GUARD);
+        }
+        var metadata =
+                Map.of(
+                        "resourceVersion",
+                        volume.getMetadata().getResourceVersion(),
+                        "finalizers",
+                        finalizers);
+        client.update(path(volume), "", client.json(Map.of("metadata", metadata)));
+    }
+
+    /** The guard goes last: after a crash in between the volume is deleted again. */
+    private void delete(PersistentVolume volume) throws InterruptedException {
+        @Nullable PersistentVolume left;
+        try {
+            left = provisioner.delete(volume);
+        } catch (RuntimeException failure) {
+            var why = FailureMessage.of(failure);
+            write(new VolumeBindingStep.SetVolumePhase(volume, "Failed", why));
+            events.warning(volume, "VolumeFailedDelete", why);
+            throw failure;
+        }
+        if (left != null) {
+            guard(left, false);
+        }
+    }
+
+    private void patch(HasMetadata object, Map<String, String> annotations, Map<String, ?> spec)
+            throws InterruptedException {
+        var metadata =
+                Map.of(
+                        "resourceVersion",
+                        object.getMetadata().getResourceVersion(),
+                        "annotations",
+                        annotations);
+        client.update(path(object), "", client.json(Map.of("metadata", metadata, "spec", spec)));
+    }
+
+    private static String path(HasMetadata object) {
+        var meta = object.getMetadata();
+        return object instanceof PersistentVolume
+                ? "/api/v1/persistentvolumes/" + meta.getName()
+                : "/api/v1/namespaces/%s/persistentvolumeclaims/%s"
+                        .formatted(meta.getNamespace(), meta.getName());
+    }
+}

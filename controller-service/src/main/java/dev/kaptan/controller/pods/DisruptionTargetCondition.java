@@ -1,0 +1,67 @@
+package dev.kaptan.controller.pods;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+
+/** Tells in a Pod's conditions that the cluster, and not its program, ends it (KEP-3329). */
+public final class DisruptionTargetCondition {
+    /** The type of the condition. */
+    public static final String TYPE = "DisruptionTarget";
+
+    private DisruptionTargetCondition() {}
+
+    /** Writes the condition. */
+    public static void mark(
+            KubernetesClient client, Pod pod, String reason, String message, String now) {
+        client.resource(with(pod, condition(reason, message, now), null)).patchStatus();
+    }
+
+    /** Writes the condition and the phase Failed, because no node agent is left to do it. */
+    public static void fail(
+            KubernetesClient client, Pod pod, String reason, String message, String now) {
+        client.resource(with(pod, condition(reason, message, now), "Failed")).patchStatus();
+    }
+
+    /** Sets the condition to False, unless the Pod has changed since it was read. */
+    public static void reset(KubernetesClient client, Pod pod, String now) {
+        var condition =
+                new PodConditionBuilder()
+                        .withType(TYPE)
+                        .withStatus("False")
+                        .withLastTransitionTime(now)
+                        .build();
+        client.resource(with(pod, condition, null)).updateStatus();
+    }
+
+    private static PodCondition condition(String reason, String message, String now) {
+        return new PodConditionBuilder()
+                .withType(TYPE)
+                .withStatus("True")
+                .withReason(reason)
+                .withMessage(message)
+                .withLastTransitionTime(now)
+                .build();
+    }
+
+    private static Pod with(Pod pod, PodCondition condition, @Nullable String phase) {
+        var conditions = new ArrayList<PodCondition>();
+        if (pod.getStatus() != null) {
+            conditions.addAll(pod.getStatus().getConditions());
+        }
+        conditions.removeIf(each -> each.getType().equals(condition.getType()));
+        conditions.add(condition);
+        return new PodBuilder(pod)
+                .editOrNewStatus()
+                .withPhase(phase == null ? PodState.phase(pod) : phase)
+                .withConditions(conditions)
+                .endStatus()
+                .build();
+    }
+}

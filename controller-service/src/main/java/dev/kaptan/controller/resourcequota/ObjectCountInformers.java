@@ -1,0 +1,87 @@
+package dev.kaptan.controller.resourcequota;
+
+import dev.kaptan.api.model.quota.QuotaEvaluator;
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.controller.dynamic.ApiResource;
+import dev.kaptan.controller.dynamic.DiscoveryClient;
+
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The resources of which quotas limit the number alone. Each is watched, by its metadata, from the
+ * first quota on that names it.
+ */
+final class ObjectCountInformers {
+
+    /** How often the server is asked again for a resource that it did not serve. */
+    static final Duration DISCOVERY_EVERY = Duration.ofSeconds(30);
+
+    private final DiscoveryClient discovery;
+    private final SharedInformers informers;
+    private final InstantSource clock;
+    private final QuotaUsageHandler.UsageListener listener;
+    private final Map<WatchedResource<?>, Informer<PartialObjectMetadata>> watched = new HashMap<>();
+    private List<ApiResource> served = List.of();
+    private Instant discovered = Instant.MIN;
+
+    /**
+     * @param listener hears of the objects of all watched resources
+     */
+    ObjectCountInformers(
+            DiscoveryClient discovery,
+            SharedInformers informers,
+            InstantSource clock,
+            QuotaUsageHandler.UsageListener listener) {
+        this.discovery = discovery;
+        this.informers = informers;
+        this.clock = clock;
+        this.listener = listener;
+    }
+
+    /**
+     * The mirror of what an amount such as {@code count/deployments.apps} counts; null where the
+     * server does not serve it.
+     */
+    synchronized @Nullable Informer<PartialObjectMetadata> find(String amount)
+            throws InterruptedException {
+        ApiResource found = served(amount);
+        Instant now = clock.instant();
+        if (found == null && !now.isBefore(discovered.plus(DISCOVERY_EVERY))) {
+            served = discovery.resources().resources();
+            discovered = now;
+            found = served(amount);
+        }
+        return found == null ? null : watch(found);
+    }
+
+    private @Nullable ApiResource served(String amount) {
+        return served.stream()
+                .filter(each -> each.namespaced() && each.verbs().contains("watch"))
+                .filter(each -> !each.plural().equals("events"))
+                .filter(each -> QuotaEvaluator.of(each.group(), each.plural()).measures(amount))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The garbage collector shares the mirror, and ends it when the resource goes. */
+    private Informer<PartialObjectMetadata> watch(ApiResource resource) {
+        var metadata = WatchedResource.metadata(resource.apiVersion(), resource.plural());
+        var informer = informers.of(metadata);
+        if (watched.put(metadata, informer) != informer) {
+            var evaluator = QuotaEvaluator.of(resource.group(), resource.plural());
+            informer.handle(new QuotaUsageHandler<>(evaluator, (before, after) -> false, listener));
+        }
+        return informer;
+    }
+}

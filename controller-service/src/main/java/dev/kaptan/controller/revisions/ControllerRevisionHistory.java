@@ -1,0 +1,96 @@
+package dev.kaptan.controller.revisions;
+
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.ownership.ControllerRefManager;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Set;
+
+/** The revisions of all owners of one kind, in the API. */
+public final class ControllerRevisionHistory {
+    private final KubernetesClient client;
+    private final ControllerRefManager<ControllerRevision> claimer;
+    private final ControllerRevisions revisions;
+
+    public ControllerRevisionHistory(ControllerContext context) {
+        client = context.client();
+        claimer = new ControllerRefManager<>(client, context.informers().of(ControllerRevision.class));
+        revisions = new ControllerRevisions(client.getKubernetesSerialization());
+    }
+
+    /**
+     * The revision of the current template.
+     *
+     * @param collisions how often the name of another revision was hit, to be kept in the status
+     */
+    public record UpdateRevision(ControllerRevision revision, int collisions) {}
+
+    /** Adopts and releases revisions, and returns those that the owner controls now. */
+    public List<ControllerRevision> claim(HasMetadata owner, LabelSelector selector) {
+        return ControllerRevisions.sorted(claimer.claim(owner, selector));
+    }
+
+    /** The template that a revision keeps. */
+    public PodTemplateSpec template(ControllerRevision revision) {
+        return revisions.template(revision);
+    }
+
+    /** Finds the revision of a template, gives it the highest number, or makes it. */
+    public UpdateRevision newest(
+            HasMetadata owner,
+            PodTemplateSpec template,
+            List<ControllerRevision> known,
+            @Nullable Integer collisions) {
+        int count = collisions == null ? 0 : collisions;
+        long highest = known.stream().mapToLong(ControllerRevisions::number).max().orElse(0);
+        var found = revisions.find(template, known);
+        if (found == null) {
+            return create(owner, template, highest + 1, count);
+        }
+        return new UpdateRevision(
+                ControllerRevisions.number(found) == highest ? found : renumber(found, highest + 1), count);
+    }
+
+    private ControllerRevision renumber(ControllerRevision revision, long number) {
+        return client.resource(new ControllerRevisionBuilder(revision).withRevision(number).build())
+                .update();
+    }
+
+    private UpdateRevision create(
+            HasMetadata owner, PodTemplateSpec template, long number, int collisions) {
+        for (int count = collisions; ; count++) {
+            var wanted = revisions.make(owner, template, number, count);
+            try {
+                return new UpdateRevision(client.resource(wanted).create(), count);
+            } catch (KubernetesClientException refused) {
+                if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                    throw refused;
+                }
+            }
+            var existing = client.resource(wanted).get();
+            if (existing != null
+                    && OwnerReferences.controls(owner, existing)
+                    && PodTemplateHash.same(revisions.template(existing), template)) {
+                return new UpdateRevision(existing, count);
+            }
+        }
+    }
+
+    /** Deletes the oldest revisions beyond the limit that nothing refers to. */
+    public void truncate(List<ControllerRevision> known, Set<String> live, int limit) {
+        ControllerRevisions.surplus(known, live, limit)
+                .forEach(revision -> client.resource(revision).delete());
+    }
+}

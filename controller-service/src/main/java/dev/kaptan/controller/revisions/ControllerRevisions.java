@@ -1,0 +1,116 @@
+package dev.kaptan.controller.revisions;
+
+import dev.kaptan.client.meta.OwnerReferences;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.core.JacksonException;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads, makes and selects ControllerRevisions. Pure. */
+public final class ControllerRevisions {
+    /** Carries the hash of the template, as upstream's history package writes it. */
+    public static final String HASH = "controller.kubernetes.io/hash";
+
+    private static final Comparator<ControllerRevision> OLDEST_FIRST =
+            Comparator.comparingLong(ControllerRevisions::number)
+                    .thenComparing(revision -> revision.getMetadata().getCreationTimestamp())
+                    .thenComparing(revision -> revision.getMetadata().getName());
+
+    private final KubernetesSerialization json;
+
+    ControllerRevisions(KubernetesSerialization json) {
+        this.json = json;
+    }
+
+    /** The number that {@code kubectl rollout history} shows. */
+    public static long number(ControllerRevision revision) {
+        return revision.getRevision() == null ? 0 : revision.getRevision();
+    }
+
+    /** In the order of their numbers. */
+    static List<ControllerRevision> sorted(List<ControllerRevision> revisions) {
+        return revisions.stream().sorted(OLDEST_FIRST).toList();
+    }
+
+    /** The last revision with the template, or null. */
+    @Nullable ControllerRevision find(
+            PodTemplateSpec template, List<ControllerRevision> revisions) {
+        for (var revision : sorted(revisions).reversed()) {
+            if (PodTemplateHash.same(template(revision), template)) {
+                return revision;
+            }
+        }
+        return null;
+    }
+
+    /** The template that a revision keeps; an empty one where others put something else into it. */
+    public PodTemplateSpec template(ControllerRevision revision) {
+        if (json.convertValue(revision.getData(), Map.class).get("spec") instanceof Map<?, ?> spec
+                && spec.get("template") instanceof Map<?, ?> kept) {
+            var template = new LinkedHashMap<Object, Object>(kept);
+            template.remove("$patch");
+            try {
+                return json.convertValue(template, PodTemplateSpec.class);
+            } catch (JacksonException | IllegalArgumentException noTemplate) {
+                return new PodTemplateSpec();
+            }
+        }
+        return new PodTemplateSpec();
+    }
+
+    /**
+     * A revision whose data is the strategic merge patch that brings the template back, which is
+     * what {@code kubectl rollout undo} sends.
+     */
+    ControllerRevision make(
+            HasMetadata owner, PodTemplateSpec template, long number, int collisions) {
+        var hash = PodTemplateHash.of(template, collisions == 0 ? null : collisions);
+        var patch = new LinkedHashMap<Object, Object>(json.convertValue(template, Map.class));
+        patch.put("$patch", "replace");
+        var labels = template.getMetadata() == null ? null : template.getMetadata().getLabels();
+        var annotations = owner.getMetadata().getAnnotations();
+        return new ControllerRevisionBuilder()
+                .withNewMetadata()
+                .withNamespace(owner.getMetadata().getNamespace())
+                .withName(owner.getMetadata().getName() + "-" + hash)
+                .withLabels(labels == null ? new HashMap<>() : new HashMap<>(labels))
+                .addToLabels(HASH, hash)
+                .withAnnotations(annotations == null ? new HashMap<>() : annotations)
+                .withOwnerReferences(OwnerReferences.controllerReference(owner))
+                .endMetadata()
+                .withRevision(number)
+                .withData(Map.of("spec", Map.of("template", patch)))
+                .build();
+    }
+
+    /**
+     * The oldest revisions beyond the limit.
+     *
+     * @param live names of revisions that Pods or the status still refer to; they do not count
+     * @param limit a negative one, which the API accepts for StatefulSets, keeps all
+     */
+    static List<ControllerRevision> surplus(
+            List<ControllerRevision> revisions, Set<String> live, int limit) {
+        if (limit < 0) {
+            return List.of();
+        }
+        var history =
+                sorted(revisions).stream()
+                        .filter(revision -> !live.contains(revision.getMetadata().getName()))
+                        .toList();
+        return history.subList(0, Math.max(0, history.size() - limit));
+    }
+}

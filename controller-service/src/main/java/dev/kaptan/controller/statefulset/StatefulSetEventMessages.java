@@ -1,0 +1,34 @@
+package dev.kaptan.controller.statefulset;
+
+import dev.kaptan.controller.ownership.PodEventMessages;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+
+import org.jspecify.annotations.Nullable;
+
+/** Events about the Pods of StatefulSets. */
+final class StatefulSetEventMessages implements PodEventMessages {
+    private static String text(String verb, HasMetadata owner, String pod) {
+        return verb + " Pod " + pod + " in StatefulSet " + owner.getMetadata().getName();
+    }
+
+    @Override
+    public String created(HasMetadata owner, String pod) {
+        return text("create", owner, pod) + " successful";
+    }
+
+    @Override
+    public String notCreated(HasMetadata owner, String pod, @Nullable String error) {
+        return text("create", owner, pod) + " failed error: " + error;
+    }
+
+    @Override
+    public String deleted(HasMetadata owner, String pod) {
+        return text("delete", owner, pod) + " successful";
+    }
+
+    @Override
+    public String notDeleted(HasMetadata owner, String pod, @Nullable String error) {
+        return text("delete", owner, pod) + " failed error: " + error;
+    }
+}

@@ -1,0 +1,118 @@
+package dev.kaptan.controller.statefulset;
+
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.pods.PodState;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import java.net.HttpURLConnection;
+import java.util.HashMap;
+
+/** Makes the claims of Pods from their templates and decides how long they live. */
+final class StatefulSetPvcControl {
+    private final ControllerContext context;
+    private final Informer<PersistentVolumeClaim> claims;
+
+    StatefulSetPvcControl(ControllerContext context) {
+        this.context = context;
+        claims = context.informers().of(PersistentVolumeClaim.class);
+    }
+
+    /** Makes the missing claims of a Pod; false while one of an earlier Pod must go first. */
+    boolean provide(StatefulSet set, int ordinal) {
+        var pod = set.getMetadata().getName() + "-" + ordinal;
+        for (var template : set.getSpec().getVolumeClaimTemplates()) {
+            var name = StatefulSetPodFactory.claimName(set, template, ordinal);
+            var claim = claims.store().get(set.getMetadata().getNamespace(), name);
+            if (claim == null) {
+                create(set, template, name, pod);
+            } else if (PvcRetentionPolicy.leaves(pod, claim)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Makes claims anew that were deleted while their Pod waits: it would wait for ever. */
+    void restore(StatefulSetSnapshot state) {
+        for (var pod : state.pods()) {
+            int ordinal = PodOrdinal.of(state.set(), pod);
+            if (state.wants(ordinal)
+                    && PodState.phase(pod).equals("Pending")
+                    && !OwnerReferences.terminating(pod)) {
+                provide(state.set(), ordinal);
+            }
+        }
+    }
+
+    private void create(StatefulSet set, PersistentVolumeClaim template, String name, String pod) {
+        var labels = new HashMap<String, String>();
+        if (template.getMetadata().getLabels() != null) {
+            labels.putAll(template.getMetadata().getLabels());
+        }
+        if (set.getSpec().getSelector().getMatchLabels() != null) {
+            labels.putAll(set.getSpec().getSelector().getMatchLabels());
+        }
+        var claim =
+                new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
+                        .withNamespace(set.getMetadata().getNamespace())
+                        .withName(name)
+                        .withLabels(labels)
+                        .withAnnotations(template.getMetadata().getAnnotations())
+                        .endMetadata()
+                        .withSpec(template.getSpec())
+                        .build();
+        var what = "create Claim " + name + " Pod " + pod + " in StatefulSet ";
+        var owner = set.getMetadata().getName();
+        try {
+            context.client().resource(claim).create();
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+                return;
+            }
+            context.events()
+                    .warning(
+                            set,
+                            "FailedCreate",
+                            what + owner + " failed error: " + FailureMessage.of(refused));
+            throw refused;
+        }
+        context.events().normal(set, "SuccessfulCreate", what + owner + " success");
+    }
+
+    /** Brings the owners of the claims of all Pods into line with the retention policy. */
+    void retain(StatefulSetSnapshot state) {
+        for (var pod : state.pods()) {
+            for (var template : state.spec().getVolumeClaimTemplates()) {
+                retain(state, pod, template);
+            }
+        }
+    }
+
+    private void retain(StatefulSetSnapshot state, Pod pod, PersistentVolumeClaim template) {
+        var name = StatefulSetPodFactory.claimName(state.set(), template, PodOrdinal.of(state.set(), pod));
+        var claim = claims.store().get(pod.getMetadata().getNamespace(), name);
+        if (claim == null) {
+            return;
+        }
+        var wanted = PvcRetentionPolicy.references(state, pod, claim);
+        if (!wanted.equals(claim.getMetadata().getOwnerReferences())) {
+            context.client()
+                    .resource(
+                            new PersistentVolumeClaimBuilder(claim)
+                                    .editMetadata()
+                                    .withOwnerReferences(wanted)
+                                    .endMetadata()
+                                    .build())
+                    .update();
+        }
+    }
+}

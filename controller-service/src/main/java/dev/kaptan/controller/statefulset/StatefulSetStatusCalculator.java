@@ -1,0 +1,57 @@
+package dev.kaptan.controller.statefulset;
+
+import dev.kaptan.client.meta.OwnerReferences;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Counts the Pods of a StatefulSet. */
+final class StatefulSetStatusCalculator {
+    private StatefulSetStatusCalculator() {}
+
+    /**
+     * The status after a look.
+     *
+     * @param rolledBack how many Pods of the current revision the roll-out deletes now
+     */
+    static StatefulSetStatus of(StatefulSetSnapshot state, int rolledBack) {
+        var before = state.set().getStatus();
+        var pods = state.pods();
+        var staying = pods.stream().filter(pod -> !OwnerReferences.terminating(pod)).toList();
+        int current = count(staying, pod -> StatefulSetSnapshot.revision(pod).equals(state.current()));
+        int updated = count(staying, pod -> StatefulSetSnapshot.revision(pod).equals(state.update()));
+        int ready = count(pods, StatefulSetSnapshot::running);
+        boolean done =
+                !state.onDelete()
+                        && updated == state.replicas()
+                        && ready == updated
+                        && pods.size() == updated;
+        return new StatefulSetStatusBuilder()
+                .withObservedGeneration(state.set().getMetadata().getGeneration())
+                .withReplicas(pods.size())
+                .withReadyReplicas(nonZero(ready))
+                .withAvailableReplicas(count(pods, state::available))
+                .withCurrentReplicas(nonZero(done ? updated : current - rolledBack))
+                .withUpdatedReplicas(nonZero(updated))
+                .withCurrentRevision(done ? state.update() : state.current())
+                .withUpdateRevision(state.update())
+                .withCollisionCount(before == null ? null : before.getCollisionCount())
+                .withConditions(before == null ? List.of() : before.getConditions())
+                .build();
+    }
+
+    private static int count(List<Pod> pods, Predicate<Pod> matching) {
+        return (int) pods.stream().filter(matching).count();
+    }
+
+    /** Upstream's status leaves these out while they are 0. */
+    private static @Nullable Integer nonZero(int count) {
+        return count == 0 ? null : count;
+    }
+}

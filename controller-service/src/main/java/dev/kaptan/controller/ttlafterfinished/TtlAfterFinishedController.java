@@ -1,0 +1,88 @@
+package dev.kaptan.controller.ttlafterfinished;
+
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.job.JobConditions;
+import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.controller.loop.ControllerContext;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+
+/** The loop: a finished Job with a time to live waits in the queue's timer until it is over. */
+public final class TtlAfterFinishedController implements ControlLoop {
+    private static final int WORKERS = 2;
+
+    private final ControllerContext context;
+    private final Informer<Job> jobs;
+    private final Controller<ObjectKey> controller;
+
+    public TtlAfterFinishedController(ControllerContext shared) {
+        var context = shared.of("ttl-after-finished-controller");
+        this.context = context;
+        controller = context.controllers().controller("ttlafterfinished", WORKERS, this::reconcile);
+        jobs = context.informers().of(Job.class);
+        jobs.handle(InformerEventHandler.onAny(this::watch));
+    }
+
+    private void watch(Job job) {
+        if (end(job) != null) {
+            controller.queue().add(ObjectKey.of(job));
+        }
+    }
+
+    @Override
+    public void start() {
+        controller.start();
+    }
+
+    @Override
+    public void close() {
+        controller.close();
+    }
+
+    private ReconcileResult reconcile(ObjectKey key) {
+        var job = jobs.store().get(key);
+        var end = job == null ? null : end(job);
+        if (job == null || end == null) {
+            return ReconcileResult.done();
+        }
+        var now = context.clock().instant();
+        if (end.isAfter(now)) {
+            return ReconcileResult.again(Duration.between(now, end));
+        }
+        // Asked past the mirror: a person may just have given the Job more time.
+        var fresh = context.client().resource(job).get();
+        if (fresh != null
+                && fresh.getMetadata().getUid().equals(job.getMetadata().getUid())
+                && Objects.equals(end(fresh), end)) {
+            context.client()
+                    .resource(fresh)
+                    .withPropagationPolicy(DeletionPropagation.FOREGROUND)
+                    .delete();
+        }
+        return ReconcileResult.done();
+    }
+
+    /** When the Job is to be deleted, or null. */
+    static @Nullable Instant end(Job job) {
+        Integer seconds = job.getSpec().getTtlSecondsAfterFinished();
+        var last = JobConditions.last(job);
+        if (seconds == null || last == null || OwnerReferences.terminating(job)) {
+            return null;
+        }
+        var finished = ApiTimestamps.parse(last.getLastTransitionTime());
+        return finished == null ? null : finished.plusSeconds(seconds);
+    }
+}

@@ -1,0 +1,158 @@
+package dev.kaptan.controller.volumeprotection;
+
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.connect.ListPager;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.volume.PodVolumeClaims;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.dynamic.DynamicClient;
+import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.controller.loop.ControllerContext;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The loop over claims, a namespace at a time, and over volumes. Before a claim goes the server is
+ * asked for the namespace's Pods, once for all claims that go together.
+ */
+public final class VolumeProtectionController implements ControlLoop {
+    private final KubernetesClient claimsClient;
+    private final DynamicClient claimsWriter;
+    private final DynamicClient volumesWriter;
+    private final Store<PersistentVolumeClaim> claims;
+    private final Store<PersistentVolume> volumes;
+    private final Store<Pod> pods;
+    private final Controller<String> ofClaims;
+    private final Controller<String> ofVolumes;
+
+    public VolumeProtectionController(ControllerContext context) {
+        claimsClient = context.of("pvc-protection-controller").client();
+        claimsWriter = new DynamicClient(claimsClient);
+        volumesWriter = new DynamicClient(context.of("pv-protection-controller").client());
+        ofClaims = context.controllers().controller("pvc_protection", 2, this::claimsOf);
+        ofVolumes = context.controllers().controller("pv_protection", 2, this::volume);
+        var informers = context.informers();
+        claims = informers.of(PersistentVolumeClaim.class).store();
+        volumes = informers.of(PersistentVolume.class).store();
+        pods = informers.of(Pod.class).index(PodVolumeClaims.index()).store();
+        informers.of(PersistentVolumeClaim.class).handle(InformerEventHandler.onAny(this::claimChanged));
+        informers.of(PersistentVolume.class).handle(InformerEventHandler.onAny(this::volumeChanged));
+        informers.of(Pod.class).handle(InformerEventHandler.onDeleted(this::podGone));
+    }
+
+    private void claimChanged(PersistentVolumeClaim claim) {
+        if (ProtectionFinalizers.holds(claim, ProtectionFinalizers.OF_CLAIMS) || lacks(claim, ProtectionFinalizers.OF_CLAIMS)) {
+            ofClaims.queue().add(claim.getMetadata().getNamespace());
+        }
+    }
+
+    private void volumeChanged(PersistentVolume volume) {
+        if (ProtectionFinalizers.holds(volume, ProtectionFinalizers.OF_VOLUMES)
+                || lacks(volume, ProtectionFinalizers.OF_VOLUMES)) {
+            ofVolumes.queue().add(volume.getMetadata().getName());
+        }
+    }
+
+    private static boolean lacks(HasMetadata object, String finalizer) {
+        return !OwnerReferences.terminating(object)
+                && !object.getMetadata().getFinalizers().contains(finalizer);
+    }
+
+    @Override
+    public void start() {
+        ofClaims.start();
+        ofVolumes.start();
+    }
+
+    @Override
+    public void close() {
+        ofClaims.close();
+        ofVolumes.close();
+    }
+
+    private ReconcileResult claimsOf(String namespace) throws InterruptedException {
+        @Nullable List<Pod> current = null;
+        @Nullable KubernetesClientException failure = null;
+        for (var claim : claims.inNamespace(namespace)) {
+            boolean used = false;
+            if (ProtectionFinalizers.holds(claim, ProtectionFinalizers.OF_CLAIMS)) {
+                used = ProtectionFinalizers.isUsed(claim, mirrored(claim));
+                if (!used) {
+                    current = current == null ? pods(namespace) : current;
+                    used = ProtectionFinalizers.isUsed(claim, current);
+                }
+            }
+            try {
+                write(claimsWriter, claim, ProtectionFinalizers.OF_CLAIMS, used, claimPath(claim));
+            } catch (KubernetesClientException refused) {
+                failure = refused; // the other claims need not wait for this one
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        return ReconcileResult.done();
+    }
+
+    private List<Pod> mirrored(PersistentVolumeClaim claim) {
+        return pods.by(PodVolumeClaims.INDEX, ObjectKey.of(claim).toString());
+    }
+
+    private List<Pod> pods(String namespace) {
+        return ListPager.list(options -> claimsClient.pods().inNamespace(namespace).list(options));
+    }
+
+    private static String claimPath(PersistentVolumeClaim claim) {
+        var meta = claim.getMetadata();
+        return "/api/v1/namespaces/%s/persistentvolumeclaims/%s"
+                .formatted(meta.getNamespace(), meta.getName());
+    }
+
+    private ReconcileResult volume(String name) throws InterruptedException {
+        var volume = volumes.get(null, name);
+        if (volume != null) {
+            write(
+                    volumesWriter,
+                    volume,
+                    ProtectionFinalizers.OF_VOLUMES,
+                    ProtectionFinalizers.isUsed(volume),
+                    "/api/v1/persistentvolumes/" + name);
+        }
+        return ReconcileResult.done();
+    }
+
+    private static void write(
+            DynamicClient client, HasMetadata object, String finalizer, boolean used, String path)
+            throws InterruptedException {
+        var wanted = ProtectionFinalizers.wanted(object, finalizer, used);
+        if (wanted != null) {
+            var version = object.getMetadata().getResourceVersion();
+            var metadata = Map.of("resourceVersion", version, "finalizers", wanted);
+            client.update(path, "", client.json(Map.of("metadata", metadata)));
+        }
+    }
+
+    /** A Pod that is gone may have been the last one to use a claim. */
+    private void podGone(Pod last) {
+        var namespace = last.getMetadata().getNamespace();
+        for (var name : PodVolumeClaims.of(last)) {
+            var claim = claims.get(namespace, name);
+            if (claim != null && ProtectionFinalizers.holds(claim, ProtectionFinalizers.OF_CLAIMS)) {
+                ofClaims.queue().add(namespace);
+            }
+        }
+    }
+}

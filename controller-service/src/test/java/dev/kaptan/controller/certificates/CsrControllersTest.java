@@ -1,0 +1,285 @@
+package dev.kaptan.controller.certificates;
+
+import dev.kaptan.controller.simulation.SimulatedCluster;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestBuilder;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.io.ByteArrayInputStream;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+
+/** From a request to its certificate and its end, on the real API server. */
+class CsrControllersTest {
+
+    private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+    private static final String USERS = "kubernetes.io/kube-apiserver-client";
+    private static final String NODES = "kubernetes.io/kube-apiserver-client-kubelet";
+
+    private final CsrFixtures requests = new CsrFixtures();
+    private ClusterSigningCa authority;
+    private SimulatedCluster cluster;
+
+    @BeforeEach
+    void start() throws Exception {
+        authority = CsrFixtures.authority(NOW);
+        cluster =
+                new SimulatedCluster(
+                        NOW,
+                        CsrControllers::approving,
+                        CsrControllers::cleaning,
+                        context -> CsrControllers.signing(authority, context));
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private void ask(String name, String signer, String request, Integer seconds, String... uses) {
+        cluster.client
+                .resource(
+                        new CertificateSigningRequestBuilder()
+                                .withNewMetadata()
+                                .withName(name)
+                                .endMetadata()
+                                .withNewSpec()
+                                .withSignerName(signer)
+                                .withRequest(request)
+                                .withExpirationSeconds(seconds)
+                                .withUsages(uses)
+                                .endSpec()
+                                .build())
+                .create();
+    }
+
+    private CertificateSigningRequest find(String name) {
+        return cluster.client.certificates().v1().certificateSigningRequests().withName(name).get();
+    }
+
+    private X509Certificate certificate(String name) throws Exception {
+        var signed =
+                cluster.eventually(
+                        name + " is signed",
+                        () -> find(name),
+                        each -> each.getStatus().getCertificate() != null);
+        var pem = Base64.getDecoder().decode(signed.getStatus().getCertificate());
+        var certificate =
+                (X509Certificate)
+                        CertificateFactory.getInstance("X.509")
+                                .generateCertificate(new ByteArrayInputStream(pem));
+        certificate.verify(authority.certificate().getPublicKey());
+        return certificate;
+    }
+
+    private void approve(String name) {
+        cluster.client.certificates().v1().certificateSigningRequests().withName(name).approve();
+    }
+
+    @Test
+    void aUserGetsACertificateOnceSomebodyApproves() throws Exception {
+        ask("ann", USERS, requests.request("O=team,CN=ann"), 3600, "client auth");
+        assertThat(find("ann").getStatus().getConditions()).isEmpty();
+        approve("ann");
+        var certificate = certificate("ann");
+        assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=ann,O=team");
+        assertThat(certificate.getNotBefore().toInstant())
+                .isEqualTo(NOW.minus(Duration.ofMinutes(5)));
+        assertThat(certificate.getNotAfter().toInstant()).isEqualTo(NOW.plusSeconds(3600));
+        assertThat(certificate.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.2");
+        assertThat(certificate.getBasicConstraints()).isEqualTo(-1);
+    }
+
+    @Test
+    void aRequestThatItsSignerDoesNotSignFailsAndSaysWhy() throws Exception {
+        ask("server", USERS, requests.request("CN=server"), null, "server auth");
+        approve("server");
+        var failed =
+                cluster.eventually(
+                        "it has failed",
+                        () -> find("server").getStatus().getConditions(),
+                        conditions -> conditions.size() == 2);
+        assertThat(failed.getLast().getReason()).isEqualTo("SignerValidationFailure");
+        assertThat(failed.getLast().getMessage())
+                .isEqualTo("invalid usage for client certificate: server auth");
+    }
+
+    @Test
+    void nodesGetCertificatesOfTheirOwnByThemselves() throws Exception {
+        var node = requests.request("O=system:nodes,CN=system:node:n1");
+        // Whoever may do everything may ask for a node's certificate.
+        ask("n1", NODES, node, null, "digital signature", "client auth");
+        assertThat(certificate("n1").getNotAfter().toInstant())
+                .isEqualTo(NOW.plus(Duration.ofDays(365)).minus(Duration.ofMinutes(5)));
+        assertThat(find("n1").getStatus().getConditions())
+                .singleElement()
+                .satisfies(approved -> {
+                    assertThat(approved.getReason()).isEqualTo("AutoApproved");
+                    assertThat(approved.getMessage())
+                            .isEqualTo(
+                                    "Auto approving kubelet client certificate after"
+                                            + " SubjectAccessReview.");
+                    assertThat(approved.getLastUpdateTime()).isEqualTo("2026-01-01T12:00:00Z");
+                });
+    }
+
+    @Test
+    void nobodyElseGetsTheServingCertificateOfANode() throws Exception {
+        var address = new GeneralName(GeneralName.iPAddress, "192.0.2.9");
+        ask(
+                "fake",
+                "kubernetes.io/kubelet-serving",
+                requests.request("O=system:nodes,CN=system:node:n1", address),
+                null,
+                "digital signature",
+                "server auth");
+        ask("n1", NODES, nodeRequest(), null, "digital signature", "client auth");
+        certificate("n1"); // the approver looks at one after the other
+        assertThat(find("fake").getStatus().getConditions()).isEmpty();
+    }
+
+    /** Programs differ on which of several names counts: the certificate would be anybody's. */
+    @Test
+    void aNodeGetsNoCertificateWithASecondName() throws Exception {
+        var names =
+                List.of(
+                        "CN=kube-apiserver-kubelet-client,O=system:nodes,CN=system:node:n1",
+                        "O=system:nodes,CN=admin+CN=system:node:n1");
+        for (int i = 0; i < names.size(); i++) {
+            var request = requests.request(names.get(i));
+            ask("double-" + i, NODES, request, null, "digital signature", "client auth");
+        }
+        ask("n1", NODES, nodeRequest(), null, "digital signature", "client auth");
+        certificate("n1"); // the approver looks at one after the other
+        assertThat(find("double-0").getStatus().getConditions()).isEmpty();
+        assertThat(find("double-1").getStatus().getConditions()).isEmpty();
+    }
+
+    /**
+     * Clients of the cluster trust its CA: such a node could pose as the API server or a webhook.
+     */
+    @Test
+    void aNodeServesUnderNoNameOrAddressOfOthers() throws Exception {
+        service("kubernetes", "10.96.0.1");
+        service("hook", "10.96.0.77");
+        node("other", "2001:db8::7");
+        node("nowhere", null);
+        for (var name : List.of("n1", "n1.example.org")) {
+            assertThat(isForItself(name, "192.0.2.9")).as(name).isTrue();
+        }
+        for (var name :
+                List.of(
+                        "kubernetes",
+                        "kubernetes.default",
+                        "kubernetes.default.svc",
+                        "hook.default",
+                        "later.shop.svc",
+                        "later.shop.svc.cluster.local",
+                        "localhost")) {
+            assertThat(isForItself(name, "192.0.2.9")).as(name).isFalse();
+        }
+        for (var address : List.of("10.96.0.77", "127.0.0.1", "2001:db8::7")) {
+            assertThat(isForItself("n1", address)).as(address).isFalse();
+        }
+    }
+
+    private void node(String name, @Nullable String address) {
+        cluster.client
+                .resource(
+                        new NodeBuilder()
+                                .withNewMetadata()
+                                .withName(name)
+                                .endMetadata()
+                                .withNewStatus()
+                                .addNewAddress(address, "InternalIP")
+                                .endStatus()
+                                .build())
+                .create();
+    }
+
+    private void service(String name, String address) {
+        cluster.client
+                .resource(
+                        new ServiceBuilder()
+                                .withNewMetadata()
+                                .withNamespace("default")
+                                .withName(name)
+                                .endMetadata()
+                                .withNewSpec()
+                                .withClusterIP(address)
+                                .addNewPort()
+                                .withPort(443)
+                                .endPort()
+                                .endSpec()
+                                .build())
+                .createOr(NonDeletingOperation::update);
+    }
+
+    private boolean isForItself(String node, String address) throws Exception {
+        var signed =
+                requests.request(
+                        "O=system:nodes,CN=system:node:" + node,
+                        new GeneralName(GeneralName.dNSName, node),
+                        new GeneralName(GeneralName.iPAddress, address));
+        var request =
+                new CertificateSigningRequestBuilder()
+                        .withNewSpec()
+                        .withUsername("system:node:" + node)
+                        .withGroups("system:nodes")
+                        .withRequest(signed)
+                        .endSpec()
+                        .build();
+        return new KubeletServingCsrPolicy(cluster.client)
+                .isForItself(request, new CsrState(request).signedRequest());
+    }
+
+    private String nodeRequest() throws Exception {
+        return requests.request("O=system:nodes,CN=system:node:n1");
+    }
+
+    @Test
+    void oldRequestsGo() throws Exception {
+        ask("signed", USERS, requests.request("CN=a"), null, "client auth");
+        ask("denied", USERS, requests.request("CN=b"), null, "client auth");
+        ask("forgotten", USERS, requests.request("CN=c"), null, "client auth");
+        approve("signed");
+        cluster.client.certificates().v1().certificateSigningRequests().withName("denied").deny();
+        certificate("signed");
+        awaitLeft(Duration.ofMinutes(90), List.of("forgotten"));
+        awaitLeft(Duration.ofHours(24), List.of());
+    }
+
+    private void awaitLeft(Duration later, List<String> names) {
+        var end = cluster.clock.instant().plus(later);
+        cluster.eventually(
+                "left are " + names,
+                () -> {
+                    if (cluster.clock.instant().isBefore(end)) {
+                        cluster.clock.pass(Duration.ofMinutes(30));
+                    }
+                    return SimulatedCluster.names(
+                            cluster.client
+                                    .certificates()
+                                    .v1()
+                                    .certificateSigningRequests()
+                                    .list()
+                                    .getItems());
+                },
+                names::equals);
+    }
+}

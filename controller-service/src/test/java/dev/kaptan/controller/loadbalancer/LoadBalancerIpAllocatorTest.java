@@ -1,0 +1,120 @@
+package dev.kaptan.controller.loadbalancer;
+
+import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
+import dev.kaptan.controller.nodeipam.CidrBlock;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+class LoadBalancerIpAllocatorTest {
+
+    private final LoadBalancerIpAllocator addresses =
+            new LoadBalancerIpAllocator(CidrBlock.parse("10.97.0.0/29"));
+
+    private static Service service(String name, String type, String address) {
+        var builder =
+                new ServiceBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withUid(name)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withType(type)
+                        .endSpec();
+        return address == null
+                ? builder.build()
+                : builder.withNewStatus()
+                        .withNewLoadBalancer()
+                        .addNewIngress()
+                        .withIp(address)
+                        .endIngress()
+                        .endLoadBalancer()
+                        .endStatus()
+                        .build();
+    }
+
+    private Allocation plan(Service service, Service... others) {
+        return addresses.plan(service, List.of(others), Map.of());
+    }
+
+    @Test
+    void assignsTheFirstFreeAddress() {
+        assertThat(plan(service("a", "LoadBalancer", null))).isEqualTo(new Allocation.Assign("10.97.0.1"));
+        assertThat(
+                        addresses.plan(
+                                service("a", "LoadBalancer", null),
+                                List.of(service("b", "LoadBalancer", "10.97.0.1")),
+                                Map.of("c", "10.97.0.2", "a", "10.97.0.3")))
+                .isEqualTo(new Allocation.Assign("10.97.0.3"));
+    }
+
+    @Test
+    void takesTheAddressBackFromAServiceThatIsBalancedNoMore() {
+        assertThat(plan(service("a", "ClusterIP", "10.97.0.1"))).isEqualTo(new Allocation.Release());
+        assertThat(plan(service("a", "ClusterIP", null))).isEqualTo(new Allocation.NoChange());
+    }
+
+    @Test
+    void leavesServicesOfOtherControllersAlone() {
+        var foreign = service("a", "LoadBalancer", null);
+        foreign.getSpec().setLoadBalancerClass("example.com/metal");
+        assertThat(plan(foreign)).isEqualTo(new Allocation.NoChange());
+    }
+
+    @Test
+    void givesTheAddressThatIsAskedForOrSaysWhyNot() {
+        var service = service("a", "LoadBalancer", "10.97.0.1");
+        service.getSpec().setLoadBalancerIP("10.97.0.4");
+        assertThat(plan(service)).isEqualTo(new Allocation.Assign("10.97.0.4"));
+        assertThat(plan(service, service("b", "LoadBalancer", "10.97.0.4")))
+                .isEqualTo(new Allocation.Reject("10.97.0.4 belongs to another Service"));
+        service.getSpec().setLoadBalancerIP("192.0.2.1");
+        assertThat(plan(service))
+                .isEqualTo(new Allocation.Reject("192.0.2.1 is no address of 10.97.0.0/29"));
+    }
+
+    @Test
+    void aPlanThatIsCarriedOutLeavesNothingToPlan() {
+        for (long seed = 0; seed < 500; seed++) {
+            var random = new SplittableRandom(seed);
+            var all = new ArrayList<Service>();
+            for (int i = 0; i < 8; i++) {
+                all.add(service("s" + i, random.nextBoolean() ? "LoadBalancer" : "NodePort", null));
+            }
+            for (int round = 0; round < 20; round++) {
+                int index = random.nextInt(all.size());
+                var name = "s" + index;
+                var type = random.nextInt(3) > 0 ? "LoadBalancer" : "ClusterIP";
+                var service = all.get(index);
+                service.getSpec().setType(type);
+                var next =
+                        switch (addresses.plan(service, all, Map.of())) {
+                            case Allocation.NoChange nothing -> service;
+                            case Allocation.Assign(String address) -> service(name, type, address);
+                            case Allocation.Release withdraw -> service(name, type, null);
+                            case Allocation.Reject refuse -> service(name, "ClusterIP", null);
+                        };
+                all.set(index, next);
+                assertThat(addresses.plan(next, all, Map.of()))
+                        .as("seed " + seed)
+                        .isEqualTo(new Allocation.NoChange());
+                var given =
+                        all.stream()
+                                .map(addresses::ownAddress)
+                                .filter(address -> address != null)
+                                .toList();
+                assertThat(new HashSet<>(given)).as("seed " + seed).hasSameSizeAs(given);
+            }
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.kaptan.controller.nodelifecycle;
+
+import dev.kaptan.controller.simulation.SimulatedCluster;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.List;
+
+/** A candidate has followed the Leases, and learns of Nodes and Leases anew when it leads. */
+class NodeLifecycleFailoverTest {
+    private static final Duration GRACE = Duration.ofSeconds(50);
+    private static final Instant RENEWED = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Instant LEADS = RENEWED.plusSeconds(15);
+
+    private final NodeHeartbeatTracker heartbeats = new NodeHeartbeatTracker(GRACE);
+    private SimulatedCluster cluster;
+
+    @BeforeEach
+    void lead() throws Exception {
+        cluster =
+                new SimulatedCluster(
+                        LEADS,
+                        context ->
+                                new NodeLifecycleController(
+                                        GRACE, EvictionRates.DEFAULT, heartbeats, context));
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodeIsSilentSinceItsLastRenewalWhicheverListComesFirst(boolean leasesFirst) {
+        heartbeats.saw("n", ZonedDateTime.parse(RENEWED.toString()), RENEWED);
+        if (leasesFirst) {
+            listLease();
+            listNode();
+        } else {
+            listNode();
+            listLease();
+        }
+        assertThat(lastSeen()).isEqualTo(RENEWED);
+
+        cluster.clock.pass(Duration.between(LEADS, RENEWED.plus(GRACE)));
+        cluster.eventually("a Node that is lost", this::readiness, "Unknown"::equals);
+    }
+
+    /** Nobody has followed its reports since the term in which this process led before. */
+    @Test
+    void aNodeWithoutALeaseHasItsWholeGracePeriod() {
+        heartbeats.reported("n", RENEWED);
+        listNode();
+        assertThat(lastSeen()).isEqualTo(LEADS);
+    }
+
+    @Test
+    void aNewStatusIsASignOfLifeBesideALease() {
+        listLease();
+        listNode();
+        cluster.clock.pass(Duration.ofSeconds(10));
+        var now = cluster.clock.instant();
+        cluster.client
+                .nodes()
+                .withName("n")
+                .unlock()
+                .editStatus(node -> {
+                    node.getStatus()
+                            .getConditions()
+                            .getFirst()
+                            .setLastHeartbeatTime(now.toString());
+                    return node;
+                });
+        cluster.eventually("a sign of life", this::lastSeen, now::equals);
+    }
+
+    /** The controller has seen the Lease when it has seen that of another Node, which is later. */
+    private void listLease() {
+        heartbeats.saw("other", "earlier", RENEWED);
+        for (var name : List.of("n", "other")) {
+            var lease =
+                    """
+                    apiVersion: coordination.k8s.io/v1
+                    kind: Lease
+                    metadata: {name: %s, namespace: kube-node-lease}
+                    spec: {renewTime: "2026-01-01T00:00:00.000000Z"}
+                    """;
+            cluster.client.resource(lease.formatted(name)).create();
+        }
+        cluster.eventually("a renewal", () -> heartbeats.lastSeen("other", LEADS), LEADS::equals);
+    }
+
+    /** The controller has looked at the Node when its pressure has become a taint. */
+    private void listNode() {
+        cluster.apply(
+                """
+                apiVersion: v1
+                kind: Node
+                metadata: {name: n}
+                status:
+                  conditions:
+                  - {type: Ready, status: "True", lastHeartbeatTime: "2025-12-31T23:58:00Z"}
+                  - {type: MemoryPressure, status: "True"}
+                """);
+        cluster.eventually(
+                "a look",
+                () -> cluster.client.nodes().withName("n").get(),
+                node ->
+                        NodeTaints.present(node).stream()
+                                .anyMatch(taint -> taint.getKey().endsWith("memory-pressure")));
+    }
+
+    private Instant lastSeen() {
+        return heartbeats.lastSeen("n", cluster.clock.instant());
+    }
+
+    private String readiness() {
+        var node = cluster.client.nodes().withName("n").get();
+        return node.getStatus().getConditions().stream()
+                .filter(condition -> condition.getType().equals("Ready"))
+                .findFirst()
+                .orElseThrow()
+                .getStatus();
+    }
+}

@@ -1,0 +1,69 @@
+package dev.kaptan.controller.volumeprotection;
+
+import dev.kaptan.controller.simulation.SimulatedCluster;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+
+class VolumeProtectionControllerTest {
+
+    /** Every change of the claim {@code stuck} is refused, as a policy of a company may do. */
+    private static final String POLICY =
+            """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicy
+            metadata: {name: stuck}
+            spec:
+              matchConstraints:
+                resourceRules:
+                - {apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [persistentvolumeclaims]}
+              validations:
+              - expression: "object.metadata.name != 'stuck'"
+            ---
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicyBinding
+            metadata: {name: stuck}
+            spec: {policyName: stuck, validationActions: [Deny]}
+            """;
+
+    private static void apply(SimulatedCluster cluster, String name) {
+        cluster.apply(
+                """
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: %s, finalizers: [kubernetes.io/pvc-protection]}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                """
+                        .formatted(name));
+    }
+
+    private static List<PersistentVolumeClaim> claims(SimulatedCluster cluster) {
+        return cluster.client.persistentVolumeClaims().inNamespace("default").list().getItems();
+    }
+
+    @Test
+    void oneClaimThatCannotBeChangedKeepsNoOther() throws IOException, InterruptedException {
+        try (var cluster =
+                new SimulatedCluster(
+                        Instant.parse("2026-01-01T00:00:00Z"), VolumeProtectionController::new)) {
+            cluster.apply(POLICY);
+            apply(cluster, "stuck");
+            IntStream.range(0, 20).forEach(i -> apply(cluster, "c" + i));
+            cluster.client.persistentVolumeClaims().inNamespace("default").delete();
+            cluster.eventually(
+                    "only the claim that cannot be changed is left",
+                    () -> {
+                        cluster.clock.pass(Duration.ofMinutes(1)); // for those that are retried
+                        return SimulatedCluster.names(claims(cluster));
+                    },
+                    List.of("stuck")::equals);
+        }
+    }
+}

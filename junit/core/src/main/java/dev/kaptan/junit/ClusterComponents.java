@@ -1,0 +1,97 @@
+package dev.kaptan.junit;
+
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.event.EventSink;
+import dev.kaptan.client.trace.PodTracer;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.controller.ControllerManager;
+import dev.kaptan.controller.ControllerSettings;
+import dev.kaptan.controller.nodeipam.CidrBlock;
+import dev.kaptan.controller.nodelifecycle.EvictionRates;
+import dev.kaptan.junit.node.SimulatedNodes;
+import dev.kaptan.junit.time.ClusterClock;
+import dev.kaptan.scheduler.process.SchedulerProcess;
+import dev.kaptan.scheduler.process.SchedulerSettings;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Everything of a cluster that is a client of its API server. */
+final class ClusterComponents implements AutoCloseable {
+    /** Simulated nodes send no heartbeats: only the test loses one. */
+    private static final Duration NEVER = Duration.ofDays(100_000);
+
+    private static final ControllerSettings SETTINGS =
+            new ControllerSettings(
+                    CidrBlock.parse("10.244.0.0/16"),
+                    CidrBlock.parse("192.0.2.0/24"),
+                    null,
+                    null,
+                    null,
+                    16,
+                    NEVER,
+                    EvictionRates.DEFAULT,
+                    12_500);
+
+    private final KubernetesClient client;
+    private final SharedInformers informers;
+    private final EventRecorder events;
+    private final ControllerManager controllers;
+    private final SchedulerProcess scheduler;
+    private final SimulatedNodes nodes;
+
+    /** The connection of all of them. */
+    static KubernetesClient connect(String url) {
+        return ApiConnection.open(
+                new Credentials.Explicit(url, null, null, null, null), "components");
+    }
+
+    /** Starts them; they work as soon as they have listed what there is. */
+    ClusterComponents(KubernetesClient client, int nodeCount, ClusterClock clock) {
+        this.client = client;
+        var meters = new CompositeMeterRegistry();
+        events = new EventRecorder(EventSink.over(client), "kaptan", "", clock, meters);
+        informers = new SharedInformers(client, events.skips());
+        var work = new ControllerFactory(meters, clock, clock);
+        nodes = new SimulatedNodes(names(nodeCount), client, informers, work, clock);
+        controllers = new ControllerManager(SETTINGS, null, client, work, events, clock);
+        scheduler =
+                new SchedulerProcess(
+                        SchedulerSettings.STANDARD,
+                        null,
+                        client,
+                        informers,
+                        events.as(SchedulerSettings.STANDARD.schedulerName()),
+                        PodTracer.OFF,
+                        meters,
+                        clock);
+        nodes.start();
+        scheduler.start();
+        controllers.start();
+    }
+
+    private static List<String> names(int count) {
+        return IntStream.rangeClosed(1, count).mapToObj(number -> "node-" + number).toList();
+    }
+
+    SimulatedNodes nodes() {
+        return nodes;
+    }
+
+    @Override
+    public void close() {
+        informers.close();
+        controllers.close();
+        scheduler.close();
+        nodes.close();
+        events.close();
+        client.close();
+    }
+}

@@ -1,0 +1,43 @@
+package dev.kaptan.junit.server;
+
+import dev.kaptan.api.engine.endpoints.loopback.ProxiedRequestHandler;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.status.ApiException;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Answers for simulated nodes where controllers ask them for the directory of a volume or snapshot.
+ * No directory is made: nothing would write into it.
+ */
+public final class SimulatedNodeResponses {
+    public static final ProxiedRequestHandler ANSWERS = SimulatedNodeResponses::answer;
+
+    private static final Pattern FILES = Pattern.compile("(/(volumes|snapshots)/[^/]+)(/content)?");
+
+    private SimulatedNodeResponses() {}
+
+    private static ApiResponse.Document answer(ApiResponse request, String method) {
+        if (request instanceof ApiResponse.ExtensionServer) {
+            throw ApiException.notImplemented("kaptan-junit reaches no extension servers");
+        }
+        var path = FILES.matcher(request instanceof ApiResponse.Proxy to ? to.path() : "");
+        if (!path.matches() || ((ApiResponse.Proxy) request).nodeName() == null) {
+            throw ApiException.notImplemented(
+                    "Pods of kaptan-junit are simulated: they have no containers to connect with");
+        }
+        var json =
+                method.equals("PUT")
+                        ? "{\"path\":\"/var/lib/simulated" + path.group(1) + "\",\"ready\":true}"
+                        : "{}";
+        return new ApiResponse.Document(
+                200,
+                "application/json",
+                ApiResponse.Content.of(json.getBytes(StandardCharsets.UTF_8)),
+                List.of(),
+                Map.of());
+    }
+}

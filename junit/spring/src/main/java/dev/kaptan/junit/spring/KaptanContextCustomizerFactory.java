@@ -1,0 +1,45 @@
+package dev.kaptan.junit.spring;
+
+import dev.kaptan.junit.Kaptan;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.context.ContextConfigurationAttributes;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.ContextCustomizerFactory;
+import org.springframework.test.context.MergedContextConfiguration;
+
+import java.util.List;
+
+/**
+ * Gives the application of a Spring test the cluster of its class: its {@code KubernetesClient} is
+ * the cluster's, whatever client the application makes for itself.
+ */
+final class KaptanContextCustomizerFactory implements ContextCustomizerFactory {
+
+    @Override
+    public @Nullable ContextCustomizer createContextCustomizer(
+            Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
+        var cluster = Kaptan.behind(testClass);
+        return cluster == null ? null : new KaptanContextCustomizer(cluster);
+    }
+
+    /** Equal for classes that share a cluster: they share their application as well. */
+    private record KaptanContextCustomizer(Kaptan cluster) implements ContextCustomizer {
+
+        @Override
+        public void customizeContext(
+                ConfigurableApplicationContext context, MergedContextConfiguration config) {
+            var client =
+                    new RootBeanDefinition(KubernetesClient.class, () -> cluster.client("default"));
+            client.setPrimary(true);
+            ((BeanDefinitionRegistry) context.getBeanFactory())
+                    .registerBeanDefinition("kaptanKubernetesClient", client);
+            cluster.beforeClose(context::close);
+        }
+    }
+}

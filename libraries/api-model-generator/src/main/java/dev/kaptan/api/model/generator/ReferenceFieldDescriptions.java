@@ -1,0 +1,84 @@
+package dev.kaptan.api.model.generator;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * What upstream says of fields that refer to a type. The published model lacks these texts, so that
+ * {@code references.json} beside the declarations has them: each text with its fields. They come
+ * from the OpenAPI document of Kubernetes v1.36, which is under the Apache License 2.0.
+ */
+public final class ReferenceFieldDescriptions {
+
+    private static final String FILE = "references.json";
+
+    private static final JsonMapper JSON =
+            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+
+    private final Map<String, String> byField = new HashMap<>();
+
+    private ReferenceFieldDescriptions() {}
+
+    /** The texts of a declarations folder; none where it has no such file. */
+    static ReferenceFieldDescriptions read(Path declarations) {
+        var texts = new ReferenceFieldDescriptions();
+        Path file = declarations.resolve(FILE);
+        if (Files.exists(file)) {
+            for (var text : parse(file).properties()) {
+                text.getValue()
+                        .forEach(field -> texts.byField.put(field.asString(), text.getKey()));
+            }
+        }
+        return texts;
+    }
+
+    /** The text of a definition's field, or another where upstream says nothing. */
+    String of(String definition, String field, String otherwise) {
+        return byField.getOrDefault(definition + "." + field, otherwise);
+    }
+
+    /**
+     * Renews the file for another version of Kubernetes.
+     *
+     * @param args the folder of declarations, and what {@code kubectl get --raw /openapi/v2} prints
+     *     on upstream's API server
+     */
+    public static void main(String... args) throws IOException {
+        Path declarations = Path.of(args[0]);
+        Set<String> known =
+                new OpenApiDefinitionCompiler(KindDeclarations.read(declarations)).compile().keySet();
+        Map<String, List<String>> fields = new TreeMap<>();
+        for (var definition : parse(Path.of(args[1])).path("definitions").properties()) {
+            if (known.contains(definition.getKey())) {
+                for (var field : definition.getValue().path("properties").properties()) {
+                    JsonNode text = field.getValue().path("description");
+                    if (field.getValue().has("$ref") && text.isString()) {
+                        fields.computeIfAbsent(text.asString(), missing -> new ArrayList<>())
+                                .add(definition.getKey() + "." + field.getKey());
+                    }
+                }
+            }
+        }
+        Files.writeString(declarations.resolve(FILE), JSON.writeValueAsString(fields) + "\n");
+    }
+
+    private static JsonNode parse(Path file) {
+        try {
+            return JSON.readTree(Files.readAllBytes(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.kaptan.api.model.apply;
+
+import dev.kaptan.api.model.schema.Schema;
+import dev.kaptan.api.model.schema.Schema.ListType;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Whether a configuration can be applied: everything in it is declared and has its type, and items
+ * of lists can be told apart. Texts are those of upstream's structured-merge-diff.
+ */
+final class ApplyConfigurationValidator {
+
+    private final List<String> errors = new ArrayList<>();
+
+    private ApplyConfigurationValidator() {}
+
+    /**
+     * @throws IllegalArgumentException that names whatever is wrong, with its path
+     */
+    static void require(JsonNode config, Schema schema) {
+        var check = new ApplyConfigurationValidator();
+        check.value(config, schema, "");
+        if (check.errors.size() == 1) {
+            throw new IllegalArgumentException(check.errors.getFirst());
+        }
+        if (!check.errors.isEmpty()) {
+            throw new IllegalArgumentException("errors:\n  " + String.join("\n  ", check.errors));
+        }
+    }
+
+    private void value(JsonNode value, @Nullable Schema schema, String path) {
+        if (schema == null || value.isNull() || schema.intOrString()) {
+            return;
+        }
+        switch (schema.type()) {
+            case OBJECT -> object(value, schema, path);
+            case ARRAY -> list(value, schema, path);
+            case INTEGER, NUMBER ->
+                    expect(value.isNumber(), "numeric (int or float)", type(value), path);
+            case BOOLEAN -> expect(value.isBoolean(), "boolean", type(value), path);
+            case STRING -> {
+                boolean free = schema.definition().endsWith(".Quantity");
+                expect(value.isString() || free, "string", value.toString(), path);
+            }
+            case ANY -> {}
+        }
+    }
+
+    private void expect(boolean fits, String wanted, String found, String path) {
+        if (!fits) {
+            errors.add(path + ": expected " + wanted + ", got " + found);
+        }
+    }
+
+    /** As Go names the type of a decoded value. */
+    private static String type(JsonNode value) {
+        return switch (value.getNodeType()) {
+            case STRING -> "string";
+            case BOOLEAN -> "bool";
+            case NUMBER -> value.isIntegralNumber() ? "int64" : "float64";
+            case ARRAY -> "[]interface {}";
+            default -> "map[string]interface {}";
+        };
+    }
+
+    private void object(JsonNode value, Schema schema, String path) {
+        if (!value.isObject()) {
+            expect(false, "map", value.toString(), path);
+            return;
+        }
+        for (var entry : value.properties()) {
+            String place = path + "." + entry.getKey();
+            Schema field = OwnershipGranularity.field(schema, entry.getKey());
+            if (field != null) {
+                value(entry.getValue(), field, place);
+            } else if (!schema.preservesUnknownFields()) {
+                errors.add(place + ": field not declared in schema");
+            }
+        }
+    }
+
+    private void list(JsonNode value, Schema schema, String path) {
+        if (!value.isArray()) {
+            expect(false, "list", value.toString(), path);
+            return;
+        }
+        Set<PathElement> seen = new HashSet<>();
+        for (int i = 0; i < value.size(); i++) {
+            String place = path + "[" + i + "]";
+            if (schema.listType() != ListType.ATOMIC) {
+                PathElement element = element(schema, value.get(i), i, path);
+                if (element == null) {
+                    continue;
+                }
+                if (!seen.add(element)) {
+                    errors.add(path + ": duplicate entries for key " + element.shown());
+                }
+                place = path + element.shown();
+            }
+            value(value.get(i), schema.items(), place);
+        }
+    }
+
+    private @Nullable PathElement element(Schema schema, JsonNode item, int index, String path) {
+        try {
+            return PathElement.ofItem(schema, item);
+        } catch (IllegalArgumentException e) {
+            var keys = new TreeSet<>(schema.listMapKeys()).stream().map(key -> '"' + key + '"');
+            errors.add(
+                    "%s: element %d: associative list with keys has an element that omits all key fields [%s] (and doesn't have default values for any key fields)"
+                            .formatted(path, index, String.join(" ", keys.toList())));
+            return null;
+        }
+    }
+}

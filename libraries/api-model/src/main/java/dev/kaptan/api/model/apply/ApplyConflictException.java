@@ -1,0 +1,87 @@
+package dev.kaptan.api.model.apply;
+
+import dev.kaptan.api.model.status.Status.Cause;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** An applied configuration changes fields that others own; the message is upstream's. */
+public final class ApplyConflictException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient Map<FieldOwner, FieldSet> conflicts;
+    private final transient List<Cause> causes;
+
+    ApplyConflictException(Map<FieldOwner, FieldSet> conflicts) {
+        this(conflicts, paths(conflicts));
+    }
+
+    private ApplyConflictException(Map<FieldOwner, FieldSet> conflicts, TreeMap<String, List<String>> paths) {
+        super(message(paths), null, false, false);
+        var all = new ArrayList<Cause>();
+        paths.forEach((manager, fields) ->
+                fields.forEach(field ->
+                        all.add(
+                                new Cause(
+                                        "FieldManagerConflict",
+                                        "conflict with " + manager,
+                                        field))));
+        this.conflicts = Map.copyOf(conflicts);
+        this.causes = List.copyOf(all);
+    }
+
+    /** What is left of the conflict where some fields may be taken; null for nothing. */
+    @Nullable ApplyConflictException without(FieldSet permitted) {
+        var left = new HashMap<FieldOwner, FieldSet>();
+        conflicts.forEach((manager, fields) -> {
+            FieldSet others = fields.minus(permitted);
+            if (!others.isEmpty()) {
+                left.put(manager, others);
+            }
+        });
+        return left.isEmpty() ? null : new ApplyConflictException(left);
+    }
+
+    private static TreeMap<String, List<String>> paths(Map<FieldOwner, FieldSet> conflicts) {
+        var paths = new TreeMap<String, List<String>>();
+        conflicts.forEach((manager, fields) ->
+                fields.forEach(path ->
+                        paths.computeIfAbsent(manager.shown(), missing -> new ArrayList<>())
+                                .add(
+                                        path.stream()
+                                                .map(PathElement::shown)
+                                                .collect(Collectors.joining()))));
+        return paths;
+    }
+
+    private static String message(TreeMap<String, List<String>> paths) {
+        int count = paths.values().stream().mapToInt(List::size).sum();
+        if (count == 1) {
+            var only = paths.firstEntry();
+            return "Apply failed with 1 conflict: conflict with %s: %s"
+                    .formatted(only.getKey(), only.getValue().getFirst());
+        }
+        return "Apply failed with "
+                + count
+                + " conflicts: "
+                + paths.entrySet().stream()
+                        .map(entry ->
+                                "conflicts with "
+                                        + entry.getKey()
+                                        + ":\n- "
+                                        + String.join("\n- ", entry.getValue()))
+                        .collect(Collectors.joining("\n"));
+    }
+
+    /** One cause for each field and owner. */
+    public List<Cause> causes() {
+        return causes;
+    }
+}

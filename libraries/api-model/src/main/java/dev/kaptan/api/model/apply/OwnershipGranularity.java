@@ -1,0 +1,66 @@
+package dev.kaptan.api.model.apply;
+
+import dev.kaptan.api.model.schema.Schema;
+import dev.kaptan.api.model.schema.Schema.ListType;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.List;
+
+/** How a value is owned: as a whole, field by field, or item by item. */
+enum OwnershipGranularity {
+    LEAF,
+    MAP,
+    LIST;
+
+    /** Types whose content belongs to somebody else. */
+    private static final List<String> OPAQUE = List.of(".RawExtension", ".FieldsV1");
+
+    /**
+     * @param schema null below fields that no schema knows, where the values tell
+     */
+    static OwnershipGranularity of(@Nullable Schema schema, @Nullable JsonNode one, @Nullable JsonNode other) {
+        if (schema == null || schema.type() == Schema.ValueType.ANY) {
+            boolean object = isObject(one) || isObject(other);
+            return object && (schema == null || !schema.atomicMap()) ? MAP : LEAF;
+        }
+        return switch (schema.type()) {
+            case OBJECT -> schema.atomicMap() || opaque(schema) ? LEAF : MAP;
+            case ARRAY -> schema.listType() == ListType.ATOMIC ? LEAF : LIST;
+            default -> LEAF;
+        };
+    }
+
+    private static boolean isObject(@Nullable JsonNode value) {
+        return value != null && value.isObject();
+    }
+
+    private static boolean opaque(Schema schema) {
+        return OPAQUE.stream().anyMatch(schema.definition()::endsWith);
+    }
+
+    /** The schema of a field; null where none knows it. */
+    static @Nullable Schema field(@Nullable Schema schema, String name) {
+        Schema property = schema == null ? null : schema.property(name);
+        return property != null || schema == null ? property : schema.additionalProperties();
+    }
+
+    /** The schema of what an element leads to; null where none knows it. */
+    static @Nullable Schema part(@Nullable Schema schema, PathElement element) {
+        return element.text().startsWith("f:")
+                ? field(schema, element.text().substring(2))
+                : schema == null ? null : schema.items();
+    }
+
+    /** Whether a schema says that its values have parts. */
+    static boolean isComposite(Schema schema) {
+        return schema.type() == Schema.ValueType.OBJECT || schema.type() == Schema.ValueType.ARRAY;
+    }
+
+    /** Whether a type declares the field, as opposed to a map that may have it. */
+    static boolean declares(@Nullable Schema schema, String name) {
+        return schema != null && schema.property(name) != null;
+    }
+}

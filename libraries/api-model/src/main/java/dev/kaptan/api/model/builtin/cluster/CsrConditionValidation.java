@@ -1,0 +1,90 @@
+package dev.kaptan.api.model.builtin.cluster;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.FieldErrors;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Rules of the conditions of a CertificateSigningRequest; those that decide never go away. */
+final class CsrConditionValidation {
+
+    private static final String APPROVED = "Approved";
+    private static final String DENIED = "Denied";
+    private static final List<String> FINAL = List.of(APPROVED, DENIED, "Failed");
+    private static final List<String> ANY_STATUS = List.of("False", "True", "Unknown");
+    private static final String PATH = "status.conditions";
+
+    private CsrConditionValidation() {}
+
+    static List<ObjectNode> of(ObjectNode request) {
+        return Json.objectsAt(request, "status", "conditions");
+    }
+
+    /** Whether it is one that the subresource {@code approval} writes. */
+    static boolean decides(ObjectNode condition) {
+        String type = type(condition);
+        return type.equals(APPROVED) || type.equals(DENIED);
+    }
+
+    private static String type(ObjectNode condition) {
+        return condition.path("type").asString("");
+    }
+
+    /**
+     * @param old what is stored; its faults are tolerated
+     */
+    static void check(ObjectNode request, ObjectNode old, FieldErrors errors) {
+        var before = new FieldErrors();
+        check(of(old), before);
+        if (before.isEmpty()) {
+            check(of(request), errors);
+        }
+        for (String type : FINAL) {
+            if (count(request, type) < count(old, type)) {
+                errors.forbidden(
+                        PATH, "updates may not remove a condition of type \"%s\"".formatted(type));
+            }
+        }
+    }
+
+    private static long count(ObjectNode request, String type) {
+        return of(request).stream().filter(each -> type(each).equals(type)).count();
+    }
+
+    private static void check(List<ObjectNode> conditions, FieldErrors errors) {
+        Set<String> seen = new HashSet<>();
+        for (int i = 0; i < conditions.size(); i++) {
+            String path = PATH + "[" + i + "]";
+            String type = type(conditions.get(i));
+            if (type.isEmpty()) {
+                errors.required(path + ".type");
+            }
+            checkStatus(path + ".status", type, conditions.get(i), errors);
+            if ((type.equals(APPROVED) && seen.contains(DENIED))
+                    || (type.equals(DENIED) && seen.contains(APPROVED))) {
+                errors.invalid(
+                        path + ".type",
+                        type,
+                        "Approved and Denied conditions are mutually exclusive");
+            }
+            if (!seen.add(type)) {
+                errors.duplicate(path + ".type", type);
+            }
+        }
+    }
+
+    private static void checkStatus(
+            String path, String type, ObjectNode condition, FieldErrors errors) {
+        String status = condition.path("status").asString("");
+        List<String> allowed = FINAL.contains(type) ? List.of("True") : ANY_STATUS;
+        if (status.isEmpty()) {
+            errors.required(path);
+        } else if (!allowed.contains(status)) {
+            errors.notSupported(path, status, allowed);
+        }
+    }
+}

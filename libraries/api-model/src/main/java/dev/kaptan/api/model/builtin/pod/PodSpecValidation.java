@@ -1,0 +1,140 @@
+package dev.kaptan.api.model.builtin.pod;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.meta.ObjectMetaValidation;
+import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.status.FieldErrors;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What upstream asks of a pod's spec, in pods and in templates. */
+final class PodSpecValidation {
+
+    private static final List<String> LISTS =
+            List.of("containers", "initContainers", "ephemeralContainers");
+
+    private static final long USUAL_GRACE_SECONDS = 30;
+    private static final long LONGEST_DEADLINE = Integer.MAX_VALUE;
+
+    private final JsonNode spec;
+    private final String path;
+    private final FieldErrors errors;
+
+    private PodSpecValidation(JsonNode spec, String path, FieldErrors errors) {
+        this.spec = spec;
+        this.path = path;
+        this.errors = errors;
+    }
+
+    static void validate(JsonNode spec, String path, FieldErrors errors) {
+        var rules = new PodSpecValidation(spec, path, errors);
+        rules.containers(PodVolumeValidation.validate(spec, path + ".volumes", errors));
+        rules.names();
+        PodDnsValidation.validate(spec, path, errors);
+        rules.deadline();
+        rules.references();
+        SysctlValidation.validate(spec, path, errors);
+        SecurityContextValidation.validate(
+                spec.path("securityContext"), path + ".securityContext", errors);
+        PodSchedulingValidation.validate(spec, path, errors);
+    }
+
+    private void containers(Set<String> volumes) {
+        if (spec.path("containers").isEmpty()) {
+            errors.required(path + ".containers");
+        }
+        long grace = spec.path("terminationGracePeriodSeconds").asLong(USUAL_GRACE_SECONDS);
+        boolean hostNetwork = spec.path("hostNetwork").asBoolean(false);
+        Set<String> claimed = VolumeDeviceValidation.claimed(spec);
+        Set<String> names = new HashSet<>();
+        Set<String> hostPorts = new HashSet<>();
+        for (String list : LISTS) {
+            List<ObjectNode> containers = Json.objectsAt(spec, list);
+            for (int i = 0; i < containers.size(); i++) {
+                String place = "%s.%s[%d]".formatted(path, list, i);
+                var rules = new ContainerValidation(containers.get(i), place, errors);
+                rules.validate(names, volumes);
+                rules.validateRole(list);
+                VolumeDeviceValidation.validate(containers.get(i), place, volumes, claimed, errors);
+                ProbeValidation.sleep(containers.get(i), place, grace, errors);
+                ContainerPortValidation.validate(
+                        containers.get(i), place + ".ports", hostNetwork, hostPorts, errors);
+            }
+        }
+        targets();
+    }
+
+    /** An ephemeral container may look at one of those that the Pod was created with. */
+    private void targets() {
+        var names = new HashSet<String>();
+        for (String list : List.of("containers", "initContainers")) {
+            Json.objectsAt(spec, list).forEach(each -> names.add(each.path("name").asString("")));
+        }
+        List<ObjectNode> containers = Json.objectsAt(spec, "ephemeralContainers");
+        for (int i = 0; i < containers.size(); i++) {
+            String target = containers.get(i).path("targetContainerName").asString("");
+            if (!target.isEmpty() && !names.contains(target)) {
+                errors.notFound(
+                        "%s.ephemeralContainers[%d].targetContainerName".formatted(path, i),
+                        target);
+            }
+        }
+    }
+
+    private void names() {
+        subdomain("serviceAccountName");
+        subdomain("nodeName");
+        subdomain("priorityClassName");
+        subdomain("runtimeClassName");
+        label("hostname");
+        label("subdomain");
+        String scheduler = spec.path("schedulerName").asString("");
+        errors.invalid(
+                path + ".schedulerName",
+                scheduler,
+                scheduler.isEmpty() ? List.of() : NameValidation.dnsSubdomain(scheduler));
+    }
+
+    private void subdomain(String field) {
+        String value = spec.path(field).asString("");
+        if (!value.isEmpty()) {
+            errors.invalid(path + "." + field, value, NameValidation.dnsSubdomain(value));
+        }
+    }
+
+    private void label(String field) {
+        String value = spec.path(field).asString("");
+        if (!value.isEmpty()) {
+            errors.invalid(path + "." + field, value, NameValidation.dnsLabel(value));
+        }
+    }
+
+    private void deadline() {
+        if (spec.has("activeDeadlineSeconds")) {
+            long value = spec.path("activeDeadlineSeconds").asLong(0);
+            if (value < 1 || value > LONGEST_DEADLINE) {
+                errors.invalid(
+                        path + ".activeDeadlineSeconds",
+                        value,
+                        "must be between 1 and 2147483647, inclusive");
+            }
+        }
+    }
+
+    private void references() {
+        errors.addAll(ObjectMetaValidation.labels(spec.path("nodeSelector"), path + ".nodeSelector"));
+        List<ObjectNode> gates = Json.objectsAt(spec, "readinessGates");
+        for (int i = 0; i < gates.size(); i++) {
+            String type = gates.get(i).path("conditionType").asString("");
+            errors.invalid(
+                    path + ".readinessGates[" + i + "].conditionType",
+                    type,
+                    NameValidation.qualifiedName(type));
+        }
+    }
+}

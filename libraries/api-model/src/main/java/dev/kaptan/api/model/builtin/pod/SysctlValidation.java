@@ -1,0 +1,54 @@
+package dev.kaptan.api.model.builtin.pod;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.FieldErrors;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** What upstream asks of kernel parameters. */
+final class SysctlValidation {
+
+    private static final int LONGEST = 253;
+    private static final String SEGMENT = "[a-z0-9]([-_a-z0-9]*[a-z0-9])?";
+    private static final Pattern NAME =
+            Pattern.compile("^(" + SEGMENT + "[\\./])*" + SEGMENT + "$");
+
+    private SysctlValidation() {}
+
+    static void validate(JsonNode spec, String path, FieldErrors errors) {
+        List<ObjectNode> sysctls = Json.objectsAt(spec, "securityContext", "sysctls");
+        var names = new HashSet<String>();
+        for (int i = 0; i < sysctls.size(); i++) {
+            String name = dotted(sysctls.get(i).path("name").asString(""));
+            String place = "%s.securityContext.sysctls[%d].name".formatted(path, i);
+            if (name.isEmpty()) {
+                errors.required(place);
+            } else if (name.length() > LONGEST || !NAME.matcher(name).matches()) {
+                errors.invalid(
+                        place,
+                        name,
+                        "must have at most %d characters and match regex %s"
+                                .formatted(LONGEST, NAME));
+            } else if (!names.add(name)) {
+                errors.duplicate(place, name);
+            }
+        }
+    }
+
+    /** With slashes between its parts a name may have dots within them. */
+    private static String dotted(String name) {
+        int dot = name.indexOf('.');
+        int slash = name.indexOf('/');
+        if (slash < 0 || dot >= 0 && dot < slash) {
+            return name;
+        }
+        var swapped = new StringBuilder();
+        name.chars().forEach(c -> swapped.append(c == '.' ? '/' : c == '/' ? '.' : (char) c));
+        return swapped.toString();
+    }
+}

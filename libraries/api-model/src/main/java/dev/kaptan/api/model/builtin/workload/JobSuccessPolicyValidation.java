@@ -1,0 +1,114 @@
+package dev.kaptan.api.model.builtin.workload;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.FieldErrors;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/** What upstream asks of when an indexed Job has succeeded early (KEP-3998). */
+final class JobSuccessPolicyValidation {
+
+    private static final int MOST_RULES = 20;
+
+    private JobSuccessPolicyValidation() {}
+
+    /**
+     * @param path of the Job's spec
+     */
+    static void validate(JsonNode spec, String path, FieldErrors errors) {
+        JsonNode policy = spec.path("successPolicy");
+        String place = path + ".successPolicy";
+        if (!policy.isObject()) {
+            return;
+        }
+        if (!spec.path("completionMode").asString("").equals("Indexed")) {
+            errors.invalidValue(place, policy, "requires indexed completion mode");
+            return;
+        }
+        List<ObjectNode> rules = Json.objectsAt(policy, "rules");
+        if (rules.isEmpty()) {
+            errors.required(
+                    place + ".rules",
+                    "at least one rules must be specified when the successPolicy is specified");
+        } else if (rules.size() > MOST_RULES) {
+            errors.tooMany(place + ".rules", rules.size(), MOST_RULES);
+        }
+        for (int i = 0; i < rules.size(); i++) {
+            rule(
+                    rules.get(i),
+                    spec.path("completions").asLong(0),
+                    place + ".rules[" + i + "]",
+                    errors);
+        }
+    }
+
+    private static void rule(ObjectNode rule, long completions, String path, FieldErrors errors) {
+        boolean listed = rule.has("succeededIndexes");
+        if (!listed && !rule.has("succeededCount")) {
+            errors.required(
+                    path, "at least one of succeededCount or succeededIndexes must be specified");
+            return;
+        }
+        long indexes = 0;
+        if (listed) {
+            String text = rule.path("succeededIndexes").asString("");
+            try {
+                indexes = count(text, completions);
+            } catch (IllegalArgumentException e) {
+                errors.invalid(
+                        path + ".succeededIndexes",
+                        text,
+                        "error parsing succeededIndexes: " + e.getMessage());
+            }
+        }
+        String place = path + ".succeededCount";
+        long needed = rule.path("succeededCount").asLong(0);
+        errors.negative(place, needed);
+        if (rule.has("succeededCount") && needed > completions) {
+            errors.invalid(
+                    place,
+                    needed,
+                    "must be less than or equal to %d (the number of specified completions)"
+                            .formatted(completions));
+        }
+        if (listed && needed > indexes) {
+            errors.invalid(
+                    place,
+                    needed,
+                    "must be less than or equal to %d (the number of indexes in the specified succeededIndexes field)"
+                            .formatted(indexes));
+        }
+    }
+
+    /** How many indexes a text like {@code 0,2-4} names. */
+    private static long count(String text, long completions) {
+        long count = 0;
+        long last = -1;
+        for (String interval : text.isEmpty() ? new String[0] : text.split(",", -1)) {
+            String[] ends = interval.split("-", 2);
+            long first = index(ends[0], last, completions);
+            last = ends.length > 1 ? index(ends[1], first, completions) : first;
+            count += last - first + 1;
+        }
+        return count;
+    }
+
+    private static long index(String text, long previous, long completions) {
+        if (!text.matches("[0-9]{1,9}")) {
+            throw new IllegalArgumentException(
+                    "cannot convert string to integer for index: \"" + text + "\"");
+        }
+        long index = Long.parseLong(text);
+        if (index >= completions) {
+            throw new IllegalArgumentException("too large index: \"" + text + "\"");
+        }
+        if (index <= previous) {
+            throw new IllegalArgumentException(
+                    "non-increasing order, previous: %d, current: %d".formatted(previous, index));
+        }
+        return index;
+    }
+}

@@ -1,0 +1,151 @@
+package dev.kaptan.api.model.custom;
+
+import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
+import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * How lists and maps are merged ({@code x-kubernetes-list-type}, {@code x-kubernetes-map-type}).
+ */
+final class ListTypeValidation {
+
+    private static final String LIST_TYPE = "x-kubernetes-list-type";
+    private static final String MAP_TYPE = "x-kubernetes-map-type";
+    private static final String KEYS = "x-kubernetes-list-map-keys";
+
+    private final JsonNode schema;
+    private final String path;
+    private final SchemaFieldErrors faults;
+
+    private ListTypeValidation(JsonNode schema, String path, SchemaFieldErrors faults) {
+        this.schema = schema;
+        this.path = path;
+        this.faults = faults;
+    }
+
+    static void check(JsonNode schema, String path, SchemaFieldErrors faults) {
+        var rules = new ListTypeValidation(schema, path, faults);
+        if (schema.hasNonNull(MAP_TYPE)) {
+            rules.kind(MAP_TYPE, "object", List.of("atomic", "granular"));
+        }
+        if (schema.hasNonNull(LIST_TYPE)) {
+            rules.kind(LIST_TYPE, "array", List.of("atomic", "set", "map"));
+        }
+        JsonNode items = schema.path("items");
+        String type = schema.path(LIST_TYPE).asString("");
+        if (!schema.path(KEYS).isEmpty() && !type.equals("map")) {
+            rules.typeOrRequired(
+                    LIST_TYPE, type, "must be map if x-kubernetes-list-map-keys is non-empty");
+        }
+        if (type.equals("set") || type.equals("map")) {
+            if (items.path("nullable").asBoolean(false)) {
+                faults.forbidden(
+                        path + ".items.nullable",
+                        "cannot be nullable when x-kubernetes-list-type is " + type);
+            }
+        }
+        if (type.equals("set") && schema.path("type").asString("").equals("array")) {
+            rules.set(items);
+        } else if (type.equals("map")) {
+            rules.map(items);
+        }
+    }
+
+    private void kind(String extension, String type, List<String> supported) {
+        String found = schema.path("type").asString("");
+        if (!found.equals(type)) {
+            typeOrRequired("type", found, "must be " + type + " if " + extension + " is specified");
+        }
+        if (!supported.contains(schema.path(extension).asString(""))) {
+            faults.notSupported(path + "." + extension, schema.path(extension), supported);
+        }
+    }
+
+    private void typeOrRequired(String field, String found, String detail) {
+        if (found.isEmpty()) {
+            faults.required(path + "." + field, detail);
+        } else {
+            faults.invalid(path + "." + field, found, detail);
+        }
+    }
+
+    private void set(JsonNode items) {
+        String detail = "must be atomic as item of a list with x-kubernetes-list-type=set";
+        String type = items.path("type").asString("");
+        if (type.equals("array") && !items.path(LIST_TYPE).asString("atomic").equals("atomic")) {
+            faults.invalid(
+                    path + ".items." + LIST_TYPE, items.path(LIST_TYPE).asString(""), detail);
+        } else if (type.equals("object") && !items.path(MAP_TYPE).asString("").equals("atomic")) {
+            JsonNode shown = items.path(LIST_TYPE);
+            faults.invalidShown(path + ".items." + MAP_TYPE, ErrorValueFormatter.shown(shown), detail);
+        }
+    }
+
+    private void map(JsonNode items) {
+        JsonNode keys = schema.path(KEYS);
+        if (keys.isEmpty()) {
+            faults.required(
+                    path + "." + KEYS, "must not be empty if x-kubernetes-list-type is map");
+        }
+        if (!items.isObject()) {
+            faults.required(path + ".items", "must have a schema if x-kubernetes-list-type is map");
+            return;
+        }
+        String type = items.path("type").asString("");
+        if (!type.equals("object")) {
+            faults.invalid(
+                    path + ".items.type",
+                    type,
+                    "must be object if parent array's x-kubernetes-list-type is map");
+            return;
+        }
+        Set<String> seen = new HashSet<>();
+        for (JsonNode key : keys) {
+            if (!seen.add(key.asString(""))) {
+                faults.invalidShown(
+                        path + "." + KEYS,
+                        ErrorValueFormatter.json(keys),
+                        "must not contain duplicate entries");
+            }
+            key(items, key.asString(""), keys);
+        }
+    }
+
+    private void key(JsonNode items, String name, JsonNode keys) {
+        JsonNode property = items.path("properties").path(name);
+        String field = path + ".items.properties[" + name + "]";
+        if (property.isMissingNode()) {
+            faults.invalidShown(
+                    path + "." + KEYS,
+                    ErrorValueFormatter.json(keys),
+                    "entries must all be names of item properties");
+            return;
+        }
+        if (List.of("array", "object").contains(property.path("type").asString(""))) {
+            faults.invalid(
+                    field + ".type",
+                    items.path("type").asString(""),
+                    "must be a scalar type if parent array's x-kubernetes-list-type is map");
+        }
+        boolean required =
+                items.path("required")
+                        .valueStream()
+                        .anyMatch(each -> each.asString("").equals(name));
+        if (!required && !property.hasNonNull("default")) {
+            faults.required(
+                    field + ".default",
+                    "this property is in x-kubernetes-list-map-keys, so it must have a default or"
+                            + " be a required property");
+        }
+        if (property.path("nullable").asBoolean(false)) {
+            faults.forbidden(
+                    field + ".nullable",
+                    "this property is in x-kubernetes-list-map-keys, so it cannot be nullable");
+        }
+    }
+}

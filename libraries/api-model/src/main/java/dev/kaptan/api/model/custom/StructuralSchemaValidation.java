@@ -1,0 +1,186 @@
+package dev.kaptan.api.model.custom;
+
+import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
+import dev.kaptan.api.model.custom.value.Re2Patterns;
+import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.Status.Cause;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What makes a schema <a
+ * href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema">structural</a>:
+ * each place has a type, and alternatives only restrict what is declared outside of them.
+ */
+final class StructuralSchemaValidation {
+
+    private static final JsonNode INT_OR_STRING =
+            Json.parse("[{\"type\": \"integer\"}, {\"type\": \"string\"}]");
+
+    private enum SchemaLevel {
+        ROOT("must not be empty at the root"),
+        ITEM("must not be empty for specified array items"),
+        FIELD("must not be empty for specified object fields");
+
+        final String untyped;
+
+        SchemaLevel(String untyped) {
+            this.untyped = untyped;
+        }
+    }
+
+    private final SchemaFieldErrors faults = new SchemaFieldErrors();
+
+    private StructuralSchemaValidation() {}
+
+    /** In alphabetical order. */
+    static List<Cause> check(JsonNode schema, String path) {
+        var rules = new StructuralSchemaValidation();
+        rules.place(schema, SchemaLevel.ROOT, path);
+        SchemaCombinatorValidation.declared(schema, path, rules.faults);
+        return rules.faults.causes().stream()
+                .sorted(Comparator.comparing(cause -> cause.field() + ": " + cause.message()))
+                .toList();
+    }
+
+    private static boolean flag(JsonNode schema, String name) {
+        return schema.path(name).asBoolean(false);
+    }
+
+    private void place(JsonNode schema, SchemaLevel level, String path) {
+        String type = schema.path("type").asString("");
+        JsonNode items = schema.path("items");
+        if (items.isObject()) {
+            place(items, SchemaLevel.ITEM, path + ".items");
+        } else if (type.equals("array")) {
+            faults.required(path + ".items", "must be specified");
+        }
+        for (Map.Entry<String, JsonNode> entry : schema.path("properties").properties()) {
+            place(entry.getValue(), SchemaLevel.FIELD, path + ".properties[" + entry.getKey() + "]");
+        }
+        additionalProperties(schema, level, path);
+        extensions(schema, path);
+        alternatives(schema, path);
+        type(schema, type, level, path);
+        if (level == SchemaLevel.ROOT || flag(schema, "x-kubernetes-embedded-resource")) {
+            resource(schema.path("properties"), level, path);
+        }
+    }
+
+    private void additionalProperties(JsonNode schema, SchemaLevel level, String path) {
+        JsonNode values = schema.path("additionalProperties");
+        String field = path + ".additionalProperties";
+        if (values.isMissingNode() || values.isNull()) {
+            return;
+        }
+        if (level == SchemaLevel.ROOT) {
+            faults.forbidden(field, "must not be used at the root");
+        }
+        if (flag(schema, "x-kubernetes-embedded-resource")) {
+            faults.forbidden(field, "must not be used if x-kubernetes-embedded-resource is set");
+        }
+        if (values.isObject()) {
+            place(values, SchemaLevel.FIELD, field);
+        }
+    }
+
+    private void extensions(JsonNode schema, String path) {
+        if (flag(schema, "x-kubernetes-int-or-string")) {
+            for (String other :
+                    List.of(
+                            "x-kubernetes-preserve-unknown-fields",
+                            "x-kubernetes-embedded-resource")) {
+                if (flag(schema, other)) {
+                    faults.invalidShown(
+                            path + "." + other,
+                            "true",
+                            "must be false if x-kubernetes-int-or-string is true");
+                }
+            }
+        }
+        if (flag(schema, "x-kubernetes-embedded-resource")
+                && !flag(schema, "x-kubernetes-preserve-unknown-fields")
+                && schema.path("properties").isEmpty()) {
+            faults.required(
+                    path + ".properties",
+                    "must not be empty if x-kubernetes-embedded-resource is true without"
+                            + " x-kubernetes-preserve-unknown-fields");
+        }
+    }
+
+    /** The alternatives of an int-or-string may name its two types, in one of two places. */
+    private void alternatives(JsonNode schema, String path) {
+        boolean any = schema.path("anyOf").equals(INT_OR_STRING);
+        boolean first = schema.path("allOf").path(0).path("anyOf").equals(INT_OR_STRING);
+        SchemaCombinatorValidation.check(schema, any, first, path, faults);
+        pattern(schema, path, faults);
+    }
+
+    static void pattern(JsonNode schema, String path, SchemaFieldErrors faults) {
+        String pattern = schema.path("pattern").asString("");
+        try {
+            Re2Patterns.compile(pattern);
+        } catch (IllegalArgumentException e) {
+            faults.invalid(
+                    path + ".pattern",
+                    pattern,
+                    "must be a valid regular expression, but isn't: " + e.getMessage());
+        }
+    }
+
+    private void type(JsonNode schema, String type, SchemaLevel level, String path) {
+        String field = path + ".type";
+        if (flag(schema, "x-kubernetes-embedded-resource") && !type.equals("object")) {
+            String detail = "must be object if x-kubernetes-embedded-resource is true";
+            if (type.isEmpty()) {
+                faults.required(field, detail);
+            } else {
+                faults.invalid(field, type, detail);
+            }
+        } else if (type.isEmpty()
+                && !flag(schema, "x-kubernetes-int-or-string")
+                && !flag(schema, "x-kubernetes-preserve-unknown-fields")) {
+            faults.required(field, level.untyped);
+        }
+        if (level == SchemaLevel.ROOT && !type.isEmpty() && !type.equals("object")) {
+            faults.invalid(field, type, "must be object at the root");
+        }
+    }
+
+    private void resource(JsonNode properties, SchemaLevel level, String path) {
+        Map<String, String> types =
+                Map.of("kind", "string", "apiVersion", "string", "metadata", "object");
+        types.forEach((name, type) -> {
+            JsonNode found = properties.path(name).path("type");
+            if (properties.has(name) && !found.asString("").equals(type)) {
+                faults.invalidShown(
+                        path + ".properties[" + name + "].type",
+                        ErrorValueFormatter.quoted(found.asString("")),
+                        "must be " + type);
+            }
+        });
+        JsonNode metadata = properties.path("metadata");
+        if (level == SchemaLevel.ROOT && !onlyNames(metadata)) {
+            faults.forbidden(
+                    path + ".properties[metadata]",
+                    "must not specify anything other than name and generateName, but metadata is"
+                            + " implicitly specified");
+        }
+    }
+
+    /** Rules of values beside the two names are let pass, as upstream does. */
+    private static boolean onlyNames(JsonNode metadata) {
+        List<String> names = List.of("name", "generateName");
+        return metadata.path("properties").propertyNames().stream().allMatch(names::contains)
+                && !metadata.has("additionalProperties")
+                && !metadata.has("description")
+                && !metadata.has("title")
+                && !flag(metadata, "nullable")
+                && metadata.propertyNames().stream().noneMatch(each -> each.startsWith("x-"));
+    }
+}

@@ -1,0 +1,36 @@
+package dev.kaptan.api.model.custom.value;
+
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+
+import java.util.Locale;
+import java.util.Set;
+
+/** Durations: what Go writes, and whatever has a number before a unit. */
+final class DurationFormat {
+
+    private static final Set<String> UNITS =
+            Set.of("ns", "us", "µs", "ms", "s", "m", "h", "hr", "d", "w", "wk");
+
+    /** Units of which the plural and other endings are taken as well. */
+    private static final Set<String> WORDS =
+            Set.of("nano", "micro", "milli", "sec", "min", "hour", "day", "week");
+
+    private static final Pattern PART = Pattern.compile("\\d+\\s*([A-Za-zµ]+)");
+
+    private DurationFormat() {}
+
+    static boolean isDuration(String text) {
+        if (text.matches("[+-]?0")) {
+            return true;
+        }
+        Matcher parts = PART.matcher(text);
+        while (parts.find()) {
+            String unit = parts.group(1).toLowerCase(Locale.ROOT);
+            if (UNITS.contains(unit) || WORDS.stream().anyMatch(unit::startsWith)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

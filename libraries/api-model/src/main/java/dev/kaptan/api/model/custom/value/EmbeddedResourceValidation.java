@@ -1,0 +1,133 @@
+package dev.kaptan.api.model.custom.value;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.meta.ObjectMetaValidation;
+import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.schema.FieldTypeChecker;
+import dev.kaptan.api.model.schema.TypeMismatchException;
+import dev.kaptan.api.model.schema.UnknownFieldPruner;
+import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.status.Status.Cause;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Whole objects within an object ({@code x-kubernetes-embedded-resource}). */
+public final class EmbeddedResourceValidation {
+
+    private static final List<String> RESOURCE_FIELDS = List.of("apiVersion", "kind", "metadata");
+
+    private final SchemaFieldErrors faults = new SchemaFieldErrors();
+
+    private EmbeddedResourceValidation() {}
+
+    static boolean isResourceField(String name) {
+        return RESOURCE_FIELDS.contains(name);
+    }
+
+    /** Removes unknown fields and nulls of metadata. */
+    static void prune(JsonNode metadata, String path, List<String> found) {
+        if (metadata instanceof ObjectNode object) {
+            for (String unknown : UnknownFieldPruner.removeFrom(object, ObjectMetaSchema.SCHEMA)) {
+                found.add(path + "." + unknown);
+            }
+        }
+    }
+
+    /** What is wrong with type and metadata of the objects within {@code value}. */
+    public static List<Cause> check(StructuralSchema schema, JsonNode value, String field) {
+        var rules = new EmbeddedResourceValidation();
+        rules.value(schema, value, new KeyedFieldPath(field));
+        return rules.faults.causes();
+    }
+
+    private void value(StructuralSchema schema, JsonNode value, KeyedFieldPath path) {
+        if (value instanceof ObjectNode object) {
+            if (schema.embeddedResource()) {
+                resource(object, path);
+            }
+            for (Map.Entry<String, JsonNode> entry : object.properties()) {
+                StructuralSchema field = schema.field(entry.getKey());
+                if (field != null && entry.getValue().isContainer()) {
+                    value(field, entry.getValue(), path.of(schema, entry.getKey()));
+                }
+            }
+        } else if (value.isArray() && schema.items() != null) {
+            for (int i = 0; i < value.size(); i++) {
+                if (value.get(i).isContainer()) {
+                    value(schema.items(), value.get(i), path.element(i));
+                }
+            }
+        }
+    }
+
+    private void resource(ObjectNode object, KeyedFieldPath path) {
+        apiVersion(object.path("apiVersion"), path.field("apiVersion").text());
+        kind(object.path("kind"), path.field("kind").text());
+        if (object.has("metadata")) {
+            metadata(object.get("metadata"), path);
+        }
+    }
+
+    private void apiVersion(JsonNode value, String field) {
+        if (isText(value, field) && value.asString().chars().filter(c -> c == '/').count() > 1) {
+            faults.invalid(
+                    field, value.asString(), "unexpected GroupVersion string: " + value.asString());
+        }
+    }
+
+    private void kind(JsonNode value, String field) {
+        if (isText(value, field)) {
+            List<String> wrong = NameValidation.dns1035Label(value.asString().toLowerCase(Locale.ROOT));
+            if (!wrong.isEmpty()) {
+                faults.invalid(
+                        field,
+                        value.asString(),
+                        "may have mixed case, but should otherwise match: "
+                                + String.join(",", wrong));
+            }
+        }
+    }
+
+    private boolean isText(JsonNode value, String field) {
+        if (value.isMissingNode()) {
+            faults.required(field, "");
+        } else if (!value.isString()) {
+            faults.invalidShown(field, ErrorValueFormatter.shown(value), "must be a string");
+        } else if (value.asString().isEmpty()) {
+            faults.invalid(field, "", "must not be empty");
+        } else {
+            return true;
+        }
+        return false;
+    }
+
+    private void metadata(JsonNode metadata, KeyedFieldPath path) {
+        ObjectNode resource = Json.object();
+        resource.set("metadata", metadata.deepCopy());
+        try {
+            FieldTypeChecker.check(resource, ObjectMetaSchema.RESOURCE);
+        } catch (TypeMismatchException e) {
+            faults.invalidShown(
+                    path.field("metadata").text(),
+                    ErrorValueFormatter.shown(metadata),
+                    String.valueOf(e.getMessage()));
+            return;
+        }
+        ObjectNode checked = Json.ensureObject(resource, "metadata");
+        if (checked.path("name").asString("").isEmpty()) {
+            checked.put("name", "unnamed");
+        }
+        var errors = new FieldErrors();
+        ObjectMetaValidation.validateCreate(
+                resource, checked.has("namespace"), NameValidation::pathSegment, errors);
+        for (Cause cause : errors.causes()) {
+            String field = path.field(cause.field()).text();
+            faults.addAll(List.of(new Cause(cause.reason(), cause.message(), field)));
+        }
+    }
+}

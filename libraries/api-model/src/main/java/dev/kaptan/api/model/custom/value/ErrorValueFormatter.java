@@ -1,0 +1,138 @@
+package dev.kaptan.api.model.custom.value;
+
+import tools.jackson.databind.JsonNode;
+
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Values as upstream's error messages show them. */
+public final class ErrorValueFormatter {
+
+    private static final int LAST_PLAIN_EXPONENT = 20;
+
+    private ErrorValueFormatter() {}
+
+    /**
+     * The value in {@code Invalid value: ...}: scalars plainly, texts in quotes, others as JSON.
+     */
+    public static String shown(JsonNode value) {
+        return switch (value.getNodeType()) {
+            case STRING -> quoted(value.asString());
+            case NUMBER -> number(value, -4);
+            case BOOLEAN -> value.asString();
+            default -> json(value);
+        };
+    }
+
+    /** A text in quotes with Go's escapes. */
+    public static String quoted(String text) {
+        var quoted = new StringBuilder("\"");
+        text.codePoints().forEach(c -> escaped(c, quoted));
+        return quoted.append('"').toString();
+    }
+
+    private static void escaped(int c, StringBuilder out) {
+        int known = "\u0007\b\f\n\r\t\u000b\\\"".indexOf(c);
+        if (known >= 0) {
+            out.append('\\').append("abfnrtv\\\"".charAt(known));
+        } else if (c < ' ' || c == 0x7f) {
+            out.append("\\x%02x".formatted(c));
+        } else if (printable(c)) {
+            out.appendCodePoint(c);
+        } else {
+            out.append((c < 0x10000 ? "\\u%04x" : "\\U%08x").formatted(c));
+        }
+    }
+
+    private static boolean printable(int c) {
+        return switch (Character.getType(c)) {
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.PRIVATE_USE,
+                    Character.SURROGATE,
+                    Character.UNASSIGNED,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR ->
+                    false;
+            case Character.SPACE_SEPARATOR -> c == ' ';
+            default -> true;
+        };
+    }
+
+    /** Compact JSON with sorted keys, safe in HTML. */
+    public static String json(JsonNode value) {
+        var out = new StringBuilder();
+        json(value, out);
+        return out.toString();
+    }
+
+    private static void json(JsonNode value, StringBuilder out) {
+        switch (value.getNodeType()) {
+            case OBJECT -> object(value, out);
+            case ARRAY -> {
+                String separator = "[";
+                for (JsonNode element : value) {
+                    json(element, out.append(separator));
+                    separator = ",";
+                }
+                out.append(value.isEmpty() ? "[]" : "]");
+            }
+            case STRING -> string(value.asString(), out);
+            case NUMBER -> out.append(number(value, -6));
+            case BOOLEAN -> out.append(value.asString());
+            default -> out.append("null");
+        }
+    }
+
+    private static void object(JsonNode object, StringBuilder out) {
+        var sorted = new TreeMap<String, JsonNode>();
+        object.properties().forEach(each -> sorted.put(each.getKey(), each.getValue()));
+        String separator = "{";
+        for (Map.Entry<String, JsonNode> entry : sorted.entrySet()) {
+            string(entry.getKey(), out.append(separator));
+            json(entry.getValue(), out.append(':'));
+            separator = ",";
+        }
+        out.append(sorted.isEmpty() ? "{}" : "}");
+    }
+
+    private static void string(String text, StringBuilder out) {
+        out.append('"');
+        for (char c : text.toCharArray()) {
+            int known = "\b\f\n\r\t\\\"".indexOf(c);
+            if (known >= 0) {
+                out.append('\\').append("bfnrt\\\"".charAt(known));
+            } else if (c < ' ' || "<>&\u2028\u2029".indexOf(c) >= 0) {
+                out.append("\\u%04x".formatted((int) c));
+            } else {
+                out.append(c);
+            }
+        }
+        out.append('"');
+    }
+
+    private static String number(JsonNode value, int firstPlainExponent) {
+        return GoNumber.isInteger(value)
+                ? Long.toString(value.longValue())
+                : number(value.doubleValue(), firstPlainExponent);
+    }
+
+    /** The shortest text of a double, with an exponent where it is very large or small. */
+    public static String number(double value) {
+        return number(value, -4);
+    }
+
+    private static String number(double value, int firstPlainExponent) {
+        if (value == 0 || Double.isNaN(value) || Double.isInfinite(value)) {
+            return value == 0 ? "0" : Double.toString(value);
+        }
+        BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
+        int exponent = exact.precision() - exact.scale() - 1;
+        if (exponent >= firstPlainExponent && exponent <= LAST_PLAIN_EXPONENT) {
+            return exact.toPlainString();
+        }
+        String mantissa = exact.movePointLeft(exponent).toPlainString();
+        return "%se%s%02d".formatted(mantissa, exponent < 0 ? "-" : "+", Math.abs(exponent));
+    }
+}

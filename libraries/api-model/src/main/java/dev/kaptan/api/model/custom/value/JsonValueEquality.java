@@ -1,0 +1,23 @@
+package dev.kaptan.api.model.custom.value;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.Comparator;
+
+/** Equality of trees in which numbers are compared by value, so that 1 is 1.0. */
+final class JsonValueEquality {
+
+    private static final Comparator<JsonNode> BY_VALUE =
+            (one, other) -> {
+                if (one.isNumber() && other.isNumber()) {
+                    return one.decimalValue().compareTo(other.decimalValue());
+                }
+                return one.equals(other) ? 0 : 1;
+            };
+
+    private JsonValueEquality() {}
+
+    static boolean of(JsonNode one, JsonNode other) {
+        return one.equals(BY_VALUE, other);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.kaptan.api.model.json;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** Values as Go's decoder keeps them where no type tells more. */
+public final class GoValueNormalizer {
+
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final double LARGEST_WRITTEN_OUT = 1e21;
+
+    private GoValueNormalizer() {}
+
+    /**
+     * Makes numbers what {@code int64} and {@code float64} hold: {@code 1.0} becomes 1. Changes {@code tree}.
+     * @throws MalformedBodyException where a number is too large
+     */
+    public static void limitNumbers(ObjectNode tree) {
+        rewrite(tree, value -> value.isNumber() ? number(value) : value);
+    }
+
+    private static JsonNode number(JsonNode value) {
+        if (value.isIntegralNumber() && value.canConvertToLong()) {
+            return value;
+        }
+        double number = value.decimalValue().doubleValue();
+        if (Double.isInfinite(number)) {
+            throw MalformedBodyException.of(
+                    "json: cannot unmarshal number %s into Go value of type float64"
+                            .formatted(written(value.decimalValue())));
+        }
+        var exact = new BigDecimal(Double.toString(number));
+        boolean whole = number == Math.rint(number) && Math.abs(number) < LARGEST_WRITTEN_OUT;
+        if (!whole) {
+            return NODES.numberNode(exact);
+        }
+        return Math.abs(number) < Long.MAX_VALUE
+                ? Json.number(exact.longValue())
+                : NODES.numberNode(exact.toBigInteger());
+    }
+
+    /** A number as a person writes it, never digit by digit where there are too many. */
+    public static String written(BigDecimal number) {
+        boolean plain = number.scale() >= 0 && number.scale() < 100;
+        return plain ? number.toPlainString() : number.unscaledValue() + "e" + -number.scale();
+    }
+
+    /** Replaces halves of surrogate pairs, which no UTF-8 text can hold. Changes {@code tree}. */
+    static JsonNode replaceLoneSurrogates(JsonNode tree) {
+        return rewritten(
+                tree,
+                value -> {
+                    String text = value.isString() ? value.stringValue() : "";
+                    String whole = whole(text);
+                    return whole == null ? value : NODES.stringNode(whole);
+                });
+    }
+
+    /** The text with each lone surrogate replaced; null where it has none. */
+    private static @Nullable String whole(String text) {
+        boolean broken =
+                text.codePoints()
+                        .anyMatch(
+                                c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE);
+        if (!broken) {
+            return null;
+        }
+        var whole = new StringBuilder();
+        text.codePoints()
+                .map(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE ? 0xfffd : c)
+                .forEach(whole::appendCodePoint);
+        return whole.toString();
+    }
+
+    private static JsonNode rewritten(JsonNode node, UnaryOperator<JsonNode> change) {
+        if (!node.isContainer()) {
+            return change.apply(node);
+        }
+        rewrite(node, change);
+        return node;
+    }
+
+    private static void rewrite(JsonNode container, UnaryOperator<JsonNode> change) {
+        if (container instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, rewritten(array.get(i), change));
+            }
+        }
+        for (Map.Entry<String, JsonNode> entry : container.properties()) {
+            entry.setValue(rewritten(entry.getValue(), change));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.kaptan.api.model.json;
+
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads a text whose objects have fields that occur twice, and merges those that are objects. */
+final class MergingJsonReader {
+
+    private MergingJsonReader() {}
+
+    /** Reads the value that the parser stands at. */
+    static JsonNode read(JsonParser parser) {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> into(Json.object(), parser);
+            case START_ARRAY -> array(parser);
+            case VALUE_STRING -> JsonNodeFactory.instance.stringNode(parser.getString());
+            case VALUE_NUMBER_INT -> integer(parser);
+            case VALUE_NUMBER_FLOAT ->
+                    JsonNodeFactory.instance.numberNode(parser.getDecimalValue());
+            case VALUE_TRUE, VALUE_FALSE ->
+                    JsonNodeFactory.instance.booleanNode(parser.getBooleanValue());
+            default -> JsonNodeFactory.instance.nullNode();
+        };
+    }
+
+    private static JsonNode into(ObjectNode object, JsonParser parser) {
+        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+            String name = parser.currentName();
+            boolean merges =
+                    parser.nextToken() == JsonToken.START_OBJECT
+                            && object.get(name) instanceof ObjectNode;
+            object.set(name, merges ? into((ObjectNode) object.get(name), parser) : read(parser));
+        }
+        return object;
+    }
+
+    private static ArrayNode array(JsonParser parser) {
+        ArrayNode array = Json.array();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            array.add(read(parser));
+        }
+        return array;
+    }
+
+    private static JsonNode integer(JsonParser parser) {
+        return switch (parser.getNumberType()) {
+            case INT -> JsonNodeFactory.instance.numberNode(parser.getIntValue());
+            case LONG -> JsonNodeFactory.instance.numberNode(parser.getLongValue());
+            default -> JsonNodeFactory.instance.numberNode(parser.getBigIntegerValue());
+        };
+    }
+}

@@ -1,0 +1,108 @@
+package dev.kaptan.api.model.kind;
+
+import dev.kaptan.api.model.kind.FieldRuleTable.FieldRule;
+import dev.kaptan.api.model.meta.LabelSelectorValidation;
+import dev.kaptan.api.model.meta.ObjectMetaValidation;
+import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.status.FieldErrors;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Finds values that do not look as upstream wants them in fields of a type. */
+final class FieldFormatValidation {
+
+    private static final FieldRuleTable FIELDS = FieldRuleTable.read("field-formats.txt");
+
+    private static final int LONGEST_DRIVER_NAME = 63;
+
+    private FieldFormatValidation() {}
+
+    /** The fields that have a format, as {@code io.k8s.api.core.v1.HostAlias.ip}. */
+    static Set<String> known() {
+        return FIELDS.names();
+    }
+
+    /**
+     * @param type the full name of the object's type
+     * @param prefix of the object's fields, {@code spec.}
+     */
+    static void check(String type, ObjectNode object, String prefix, FieldErrors errors) {
+        for (FieldRule field : FIELDS.of(type)) {
+            JsonNode value = object.path(field.name());
+            if (!value.isMissingNode()) {
+                check(field.word(), value, prefix + field.name(), errors);
+            }
+        }
+    }
+
+    private static void check(String format, JsonNode value, String path, FieldErrors errors) {
+        switch (format) {
+            case "labels" -> errors.addAll(ObjectMetaValidation.labels(value, path));
+            case "pairs" -> {
+                if (value.isEmpty()) {
+                    errors.required(path, "must contain at least one key/value pair");
+                }
+            }
+            case "secret" -> secret(value, path, errors);
+            case "selector" -> LabelSelectorValidation.check(value, path, errors);
+            case "volume-mode" -> volumeMode(value.asString(""), path, errors);
+            default -> text(format, value.asString(""), path, errors);
+        }
+    }
+
+    private static void secret(JsonNode reference, String path, FieldErrors errors) {
+        for (String field : List.of("name", "namespace")) {
+            String value = reference.path(field).asString("");
+            if (value.isEmpty()) {
+                errors.required(path + "." + field);
+            } else {
+                String format = field.equals("name") ? "subdomain" : "label";
+                errors.invalid(path + "." + field, value, objections(format, value));
+            }
+        }
+    }
+
+    private static void volumeMode(String mode, String path, FieldErrors errors) {
+        List<String> modes = List.of("Block", "Filesystem");
+        if (!modes.contains(mode)) {
+            errors.notSupported(path, mode, modes);
+        }
+    }
+
+    private static void text(String format, String value, String path, FieldErrors errors) {
+        boolean alsoEmpty = format.endsWith("!");
+        if (value.isEmpty() && !alsoEmpty) {
+            return;
+        }
+        if (format.equals("driver") && value.length() > LONGEST_DRIVER_NAME) {
+            errors.tooLong(path, LONGEST_DRIVER_NAME);
+        }
+        String name = alsoEmpty ? format.substring(0, format.length() - 1) : format;
+        errors.invalid(path, value, objections(name, value));
+    }
+
+    private static List<String> objections(String format, String value) {
+        return switch (format) {
+            case "absolute-path" ->
+                    value.startsWith("/") ? List.of() : List.of("must be an absolute path");
+            case "driver" -> NameValidation.dnsSubdomain(value.toLowerCase(Locale.ROOT));
+            case "label" -> NameValidation.dnsLabel(value);
+            case "label-key" -> NameValidation.qualifiedName(value);
+            case "label-value" -> NameValidation.labelValue(value);
+            case "path-segment" -> NameValidation.pathSegment(value);
+            case "provisioner" -> NameValidation.qualifiedName(value.toLowerCase(Locale.ROOT));
+            case "subdomain" -> NameValidation.dnsSubdomain(value);
+            case "subdomains" ->
+                    Arrays.stream(value.split("/", -1))
+                            .flatMap(part -> NameValidation.dnsSubdomain(part).stream())
+                            .toList();
+            default -> throw new IllegalStateException("no format is named " + format);
+        };
+    }
+}

@@ -1,0 +1,119 @@
+package dev.kaptan.api.model.kind;
+
+import dev.kaptan.api.model.custom.CustomResourceSchema;
+import dev.kaptan.api.model.meta.ObjectMetaValidation;
+import dev.kaptan.api.model.schema.EnumValidation;
+import dev.kaptan.api.model.schema.SchemaDefaulting;
+import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.status.Status.Cause;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.HashSet;
+import java.util.List;
+
+/** The steps of a write that the engine takes for every kind: metadata, schema, then strategy. */
+public final class ObjectValidation {
+
+    private ObjectValidation() {}
+
+    /** Sets all defaults. Changes {@code object}. */
+    public static void applyDefaults(Kind kind, ObjectNode object) {
+        CustomResourceSchema rules = kind.strategy().customSchema();
+        if (rules == null) {
+            SchemaDefaulting.apply(object, kind.schema());
+        } else {
+            rules.applyDefaults(object);
+        }
+        kind.strategy().applyDefaults(object);
+    }
+
+    /** What is wrong with a new object, which has its defaults, name and namespace. */
+    public static List<Cause> validateCreate(Kind kind, ObjectNode object) {
+        var errors = new FieldErrors();
+        ObjectMetaValidation.validateCreate(
+                object, kind.namespaced(), kind.strategy()::nameObjections, errors);
+        checkFinalizers(kind, object, errors);
+        checkSchema(kind, object, null, errors);
+        errors.addAll(kind.strategy().validateCreate(object));
+        checkRequired(kind, object, null, errors);
+        return errors.causes();
+    }
+
+    /** What is wrong with a changed object. */
+    public static List<Cause> validateUpdate(Kind kind, ObjectNode object, ObjectNode old) {
+        var errors = new FieldErrors();
+        ObjectMetaValidation.validateUpdate(object, old, errors);
+        checkFinalizers(kind, object, errors);
+        checkSchema(kind, object, old, errors);
+        errors.addAll(added(kind, kind.strategy().validateUpdate(object, old), old));
+        checkRequired(kind, object, old, errors);
+        return errors.causes();
+    }
+
+    /**
+     * Leaves out what is wrong with the stored object as well: it is older than the rule, and its
+     * owner must be able to change, repair and delete it.
+     */
+    private static List<Cause> added(Kind kind, List<Cause> causes, ObjectNode old) {
+        if (causes.isEmpty() || kind.strategy().customSchema() != null) {
+            return causes;
+        }
+        return without(causes, kind.strategy().validateCreate(old));
+    }
+
+    /** What is wrong with an object whose status changed. */
+    public static List<Cause> validateStatusUpdate(Kind kind, ObjectNode object, ObjectNode old) {
+        var errors = new FieldErrors();
+        ObjectMetaValidation.validateUpdate(object, old, errors);
+        checkFinalizers(kind, object, errors);
+        CustomResourceSchema rules = kind.strategy().customSchema();
+        if (rules != null) {
+            errors.addAll(rules.validateUpdate(object, old));
+        }
+        errors.addAll(kind.strategy().validateStatusUpdate(object, old));
+        return errors.causes();
+    }
+
+    private static void checkFinalizers(Kind kind, ObjectNode object, FieldErrors errors) {
+        if (kind.strategy().qualifiesFinalizers()) {
+            ObjectMetaValidation.fullyQualifiedFinalizers(object, errors);
+        }
+    }
+
+    private static void checkRequired(
+            Kind kind, ObjectNode object, @Nullable ObjectNode old, FieldErrors errors) {
+        if (kind.strategy().customSchema() == null) {
+            RequiredFieldValidation.check(kind.schema(), object, old, errors);
+        }
+    }
+
+    private static List<Cause> enumerated(Kind kind, ObjectNode object) {
+        var errors = new FieldErrors();
+        EnumValidation.check(object, kind.schema(), errors);
+        return errors.causes();
+    }
+
+    /** The causes that are not known yet. */
+    public static List<Cause> without(List<Cause> causes, List<Cause> known) {
+        var old = new HashSet<>(known);
+        return causes.stream().filter(cause -> !old.contains(cause)).toList();
+    }
+
+    private static void checkSchema(
+            Kind kind, ObjectNode object, @Nullable ObjectNode old, FieldErrors errors) {
+        CustomResourceSchema rules = kind.strategy().customSchema();
+        if (rules == null) {
+            List<Cause> unknown = enumerated(kind, object);
+            errors.addAll(
+                    old == null || unknown.isEmpty()
+                            ? unknown
+                            : without(unknown, enumerated(kind, old)));
+        } else {
+            errors.addAll(
+                    old == null ? rules.validateCreate(object) : rules.validateUpdate(object, old));
+        }
+    }
+}

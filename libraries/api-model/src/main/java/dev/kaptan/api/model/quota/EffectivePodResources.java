@@ -1,0 +1,60 @@
+package dev.kaptan.api.model.quota;
+
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What a Pod asks for as a whole: the sum of its containers, or more where an init container needs
+ * more beside the sidecars that run by then (KEP-753). Amounts of the Pod itself take the place of
+ * that sum (KEP-2837).
+ */
+public final class EffectivePodResources {
+
+    private EffectivePodResources() {}
+
+    /**
+     * Without the Pod's overhead.
+     *
+     * @param list {@code requests} or {@code limits}
+     */
+    public static ResourceAmounts of(ObjectNode pod, String list) {
+        ResourceAmounts sum = ResourceAmounts.NONE;
+        for (ObjectNode container : Json.objectsAt(pod, "spec", "containers")) {
+            sum = sum.plus(ofContainer(container, list));
+        }
+        ResourceAmounts sidecars = ResourceAmounts.NONE;
+        ResourceAmounts most = ResourceAmounts.NONE;
+        for (ObjectNode container : Json.objectsAt(pod, "spec", "initContainers")) {
+            ResourceAmounts own = ofContainer(container, list);
+            if (Json.text(container, "restartPolicy").equals("Always")) {
+                sidecars = sidecars.plus(own);
+                most = most.max(sidecars);
+            } else {
+                most = most.max(own.plus(sidecars));
+            }
+        }
+        ResourceAmounts whole = ResourceAmounts.of(Json.at(pod, "spec", "resources", list));
+        return sum.plus(sidecars).max(most).with(whole);
+    }
+
+    /**
+     * With the Pod's overhead, which raises limits only where there are some.
+     *
+     * @param list {@code requests} or {@code limits}
+     */
+    static ResourceAmounts withOverhead(ObjectNode pod, String list) {
+        ResourceAmounts own = of(pod, list);
+        ResourceAmounts overhead = ResourceAmounts.of(Json.at(pod, "spec", "overhead"));
+        return list.equals("limits")
+                ? own.plus(overhead.only(own.withoutZeros().names()::contains))
+                : own.plus(overhead);
+    }
+
+    /**
+     * @param list {@code requests} or {@code limits}
+     */
+    public static ResourceAmounts ofContainer(ObjectNode container, String list) {
+        return ResourceAmounts.of(Json.at(container, "resources", list));
+    }
+}

@@ -1,0 +1,72 @@
+package dev.kaptan.api.model.schema;
+
+import dev.kaptan.api.model.schema.Schema.ListType;
+import dev.kaptan.api.model.schema.Schema.ValueType;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What one schema says itself, without what it refers to. */
+record SchemaAttributes(
+        ValueType type,
+        String format,
+        String definition,
+        Map<String, Schema> properties,
+        @Nullable Schema items,
+        @Nullable Schema additionalProperties,
+        List<String> required,
+        List<JsonNode> enumeration,
+        @Nullable JsonNode defaultValue,
+        boolean intOrString,
+        boolean preservesUnknownFields,
+        ListType listType,
+        List<String> listMapKeys,
+        Set<String> patchStrategies,
+        String patchMergeKey,
+        boolean atomicMap,
+        Set<String> omittedWhenEmpty,
+        ObjectNode constraints) {
+
+    SchemaAttributes {
+        properties =
+                properties.isEmpty()
+                        ? Map.of()
+                        : Collections.unmodifiableMap(new LinkedHashMap<>(properties));
+        required = List.copyOf(required);
+        enumeration = List.copyOf(enumeration);
+        listMapKeys = List.copyOf(listMapKeys);
+        patchStrategies = Set.copyOf(patchStrategies);
+        omittedWhenEmpty = Set.copyOf(omittedWhenEmpty);
+    }
+
+    static SchemaAttributes anyObject() {
+        return new SchemaAttributes(
+                ValueType.OBJECT,
+                "",
+                "",
+                Map.of(),
+                null,
+                null,
+                List.of(),
+                List.of(),
+                null,
+                false,
+                true,
+                ListType.ATOMIC,
+                List.of(),
+                Set.of(),
+                "",
+                false,
+                Set.of(),
+                JsonNodeFactory.instance.objectNode());
+    }
+}

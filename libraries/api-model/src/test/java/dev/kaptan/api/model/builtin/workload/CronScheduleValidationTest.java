@@ -1,0 +1,27 @@
+package dev.kaptan.api.model.builtin.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+class CronScheduleValidationTest {
+
+    @Test
+    void readsAsManyPartsOfADurationAsThereAre() {
+        assertThat(CronScheduleValidation.objection("@every " + "1s".repeat(100_000))).isEmpty();
+    }
+
+    @Test
+    void saysOfAScheduleWhatUpstreamsParserSays() throws IOException {
+        for (String row : Files.readAllLines(Path.of("src/test/resources/truth/cron-syntax.tsv"))) {
+            if (!row.startsWith("#")) {
+                String[] cells = row.split("\t", -1);
+                assertThat(CronScheduleValidation.objection(cells[0])).as(cells[0]).isEqualTo(cells[1]);
+            }
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.kaptan.api.model.custom;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.Status.Cause;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.Test;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** What holds for every schema and object. */
+class CustomResourceSchemaPropertiesTest {
+
+    private static final int RUNS = 3000;
+
+    private interface Property {
+        void check(CustomResourceSchema schema, ObjectNode object, String run);
+    }
+
+    private static void forAll(Property property) {
+        for (long seed = 0; seed < RUNS; seed++) {
+            var random = new RandomSchemas(new SplittableRandom(seed));
+            ObjectNode root = Json.object().put("type", "object");
+            ObjectNode spec = random.object(3);
+            root.putObject("properties").set("spec", spec);
+            ObjectNode object =
+                    Json.object().put("apiVersion", "t.example.com/v1").put("kind", "X");
+            object.putObject("metadata").put("name", "x");
+            object.set("spec", random.value(spec));
+            String run = "seed " + seed + ": " + object + " of " + root;
+            property.check(CustomResourceSchema.of(root, new NoOpRuleCompiler()), object, run);
+        }
+    }
+
+    @Test
+    void pruningAndDefaultingTwiceIsAsOnce() {
+        forAll((schema, object, run) -> {
+            schema.prune(object);
+            schema.applyDefaults(object);
+            ObjectNode once = object.deepCopy();
+            assertThat(schema.prune(object)).as(run).isEmpty();
+            assertThat(schema.applyDefaults(object)).as(run).isFalse();
+            assertThat(object).as(run).isEqualTo(once);
+        });
+    }
+
+    @Test
+    void anAcceptedObjectComesBackEqual() {
+        int[] accepted = {0};
+        forAll((schema, object, run) -> {
+            schema.prune(object);
+            schema.applyDefaults(object);
+            if (schema.validateCreate(object).isEmpty()) {
+                accepted[0]++;
+                ObjectNode read = Json.parseObject(Json.bytes(object));
+                assertThat(schema.prune(read)).as(run).isEmpty();
+                assertThat(schema.applyDefaults(read)).as(run).isFalse();
+                assertThat(read).as(run).isEqualTo(object);
+                assertThat(schema.validateUpdate(read, object)).as(run).isEmpty();
+            }
+        });
+        assertThat(accepted[0]).isBetween(RUNS / 10, RUNS * 9 / 10);
+    }
+
+    /** Whatever was stored under another schema may be written back as it is. */
+    @Test
+    void anUnchangedObjectIsNeverRefused() {
+        forAll((schema, object, run) -> {
+            List<Cause> causes = schema.validateUpdate(object, object.deepCopy());
+            assertThat(causes).as(run).isEmpty();
+        });
+    }
+}

@@ -1,0 +1,69 @@
+package dev.kaptan.api.model.custom;
+
+import dev.kaptan.api.model.UpstreamFixtures;
+import dev.kaptan.api.model.status.Status.Cause;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Definitions that upstream's API server accepted or refused. */
+class UpstreamCrdValidationTest {
+
+    private final CrdValidator rules = new CrdValidator(new NoOpRuleCompiler());
+
+    @TestFactory
+    Stream<DynamicTest> acceptsAndRefusesAsUpstream() {
+        return UpstreamFixtures.cases("crd-definition.json")
+                .filter(row -> row.path("code").asInt() != 400)
+                .filter(row -> expected(row).stream().noneMatch(UpstreamCrdValidationTest::isOfRules))
+                .map(row ->
+                        DynamicTest.dynamicTest(row.path("title").asString(), () -> check(row)));
+    }
+
+    /** What is wrong with rules is found by the module {@code cel}, and tested there. */
+    private static boolean isOfRules(Cause cause) {
+        return cause.field().contains("x-kubernetes-validations[");
+    }
+
+    private void check(JsonNode row) {
+        ObjectNode definition = (ObjectNode) row.path("crd").deepCopy();
+        rules.applyDefaults(definition);
+        rules.recordStorageVersion(definition);
+        assertThat(rules.validateCreate(definition))
+                .containsExactlyInAnyOrderElementsOf(expected(row));
+        if (row.path("code").asInt() == 201) {
+            assertThat(rules.warnings(definition, null)).isEqualTo(warnings(row));
+            assertThat(rules.warnings(definition, definition)).isEmpty();
+            assertThat(rules.validateUpdate(definition, definition)).isEmpty();
+        }
+    }
+
+    /** Unknown fields are found when the definition is decoded. */
+    private static List<String> warnings(JsonNode row) {
+        return row.path("warnings")
+                .valueStream()
+                .map(text -> text.asString().replaceFirst("^299 - \"(.*)\"$", "$1"))
+                .map(text -> text.replace("\\\"", "\""))
+                .filter(text -> !text.startsWith("unknown field"))
+                .toList();
+    }
+
+    private static List<Cause> expected(JsonNode row) {
+        return row.path("causes")
+                .valueStream()
+                .map(cause ->
+                        new Cause(
+                                cause.path("reason").asString(""),
+                                cause.path("message").asString(""),
+                                cause.path("field").asString("")))
+                .toList();
+    }
+}

@@ -1,0 +1,24 @@
+package dev.kaptan.api.model.openapi;
+
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+
+/** Joins the fragments of a document. */
+final class FragmentJoiner {
+
+    private FragmentJoiner() {}
+
+    static byte[] bytes(List<OpenApiFragment> document) {
+        var out = new ByteArrayOutputStream();
+        document.forEach(fragment -> out.writeBytes(fragment.bytes().get()));
+        return out.toByteArray();
+    }
+
+    static ObjectNode tree(List<OpenApiFragment> document) {
+        return Json.parseObject(bytes(document));
+    }
+}

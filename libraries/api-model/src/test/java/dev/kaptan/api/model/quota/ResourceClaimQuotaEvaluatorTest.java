@@ -1,0 +1,41 @@
+package dev.kaptan.api.model.quota;
+
+import dev.kaptan.api.model.json.Json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.Test;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Instant;
+
+class ResourceClaimQuotaEvaluatorTest {
+
+    /** Of alternatives only one is taken: for each class the largest counts. */
+    @Test
+    void countsTheMostDevicesOfEachClassThatAClaimMayGet() {
+        var claim =
+                (ObjectNode)
+                        Json.parse(
+                                """
+                                {"spec": {"devices": {"requests": [
+                                  {"name": "a", "exactly": {"deviceClassName": "gpu", "allocationMode": "ExactCount", "count": 2}},
+                                  {"name": "b", "exactly": {"deviceClassName": "nic", "allocationMode": "All"}},
+                                  {"name": "c", "firstAvailable": [
+                                    {"name": "x", "deviceClassName": "gpu", "allocationMode": "ExactCount", "count": 1},
+                                    {"name": "y", "deviceClassName": "gpu", "allocationMode": "ExactCount", "count": 4},
+                                    {"name": "z", "deviceClassName": "cpu", "allocationMode": "ExactCount", "count": 3}]}]}}}
+                                """);
+        var evaluator = QuotaEvaluator.of("resource.k8s.io", "resourceclaims");
+        var expected =
+                ResourceAmounts.of(
+                        Json.parse(
+                                """
+                                {"count/resourceclaims.resource.k8s.io": "1", "gpu.deviceclass.resource.k8s.io/devices": "6",
+                                 "nic.deviceclass.resource.k8s.io/devices": "32", "cpu.deviceclass.resource.k8s.io/devices": "3"}
+                                """));
+        assertThat(evaluator.usage(claim, Instant.EPOCH)).isEqualTo(expected);
+        assertThat(expected.names()).allMatch(evaluator::measures);
+    }
+}

@@ -1,0 +1,251 @@
+package dev.kaptan.cel.program;
+
+import dev.cel.common.ast.CelConstant;
+import dev.cel.common.ast.CelExpr;
+import dev.cel.common.ast.CelExpr.ExprKind.Kind;
+import dev.cel.common.types.CelKind;
+import dev.cel.common.types.CelType;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What one call of an overload may cost, and how large its result may get: cel-go's figures and,
+ * for Kubernetes' own functions, those of its library. A change here changes which definitions are
+ * accepted.
+ */
+final class CallCostEstimator {
+
+    /**
+     * A target or an argument.
+     *
+     * @param path the way to it from a variable; empty where it is computed
+     */
+    record Operand(
+            List<String> path,
+            CelType type,
+            @Nullable CelExpr expression,
+            @Nullable CostRange size) {
+        CostRange sizeOrUnknown() {
+            return size == null ? CostRange.UNKNOWN : size;
+        }
+    }
+
+    private static final double CHARACTER = RuntimeCallCost.CHARACTER;
+
+    /** An address has 4 to 16 bytes. */
+    private static final CostRange ADDRESS = new CostRange(4, 16);
+
+    private static final int LONGEST_FORMAT_PATTERN = 128;
+
+    private final CostEstimator estimate;
+    private final String function;
+    private final String overload;
+    private final @Nullable Operand target;
+    private final List<Operand> arguments;
+    private final List<CostRange> argumentCosts;
+
+    CallCostEstimator(
+            CostEstimator estimate,
+            String function,
+            String overload,
+            @Nullable Operand target,
+            List<Operand> arguments,
+            List<CostRange> argumentCosts) {
+        this.estimate = estimate;
+        this.function = function;
+        this.overload = overload;
+        this.target = target;
+        this.arguments = arguments;
+        this.argumentCosts = argumentCosts;
+    }
+
+    /** The cost with that of the arguments, without that of the target. */
+    CostRange cost() {
+        return switch (function) {
+            case "_&&_", "_||_" ->
+                    new CostRange(
+                            argumentCosts.get(0).least(),
+                            argumentCosts.get(0).plus(argumentCosts.get(1)).most());
+            case "_?_:_" ->
+                    argumentCosts.get(0).plus(argumentCosts.get(1).union(argumentCosts.get(2)));
+            default ->
+                    argumentCosts.stream()
+                            .reduce(CostRange.ZERO, CostRange::plus)
+                            .plus(target == null ? global() : member(target));
+        };
+    }
+
+    private CostRange size(int argument) {
+        return arguments.get(argument).sizeOrUnknown();
+    }
+
+    private CostRange global() {
+        return switch (overload) {
+            case "string_to_bytes", "bytes_to_string" -> size(0).times(CHARACTER);
+            case "in_list" -> size(1);
+            case "add_string", "add_bytes" -> size(0).plus(size(1)).times(CHARACTER);
+            case "equals" ->
+                    arguments.getFirst().type().kind() == CelKind.OPAQUE
+                            ? CostRange.ONE
+                            : comparison();
+            case "not_equals",
+                    "less_string",
+                    "less_equals_string",
+                    "greater_string",
+                    "greater_equals_string",
+                    "less_bytes",
+                    "less_equals_bytes",
+                    "greater_bytes",
+                    "greater_equals_bytes" ->
+                    comparison();
+            default ->
+                    function.equals("url") || function.equals("strings.quote")
+                            ? size(0).times(CHARACTER)
+                            : CostRange.ONE;
+        };
+    }
+
+    private CostRange comparison() {
+        long one = size(0).most();
+        long other = size(1).most();
+        long most = Long.compareUnsigned(one, other) < 0 ? one : other;
+        return new CostRange(most == 0 ? 0 : 1, most).times(CHARACTER);
+    }
+
+    private CostRange member(Operand on) {
+        CostRange size = on.sizeOrUnknown();
+        return switch (function) {
+            case "check" -> CostRange.of(RuntimeCallCost.AUTHORIZATION);
+            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> perElement(on);
+            case "lowerAscii", "upperAscii", "substring", "trim", "format" -> size.times(CHARACTER);
+            case "replace", "split" -> size.times(2 * CHARACTER);
+            case "join" -> joined(on).times(CHARACTER);
+            case "startsWith", "endsWith" -> size(0).times(CHARACTER);
+            case "contains" -> size.times(CHARACTER).times(size(0).times(CHARACTER));
+            case "matches", "find", "findAll" ->
+                    size.plus(CostRange.ONE)
+                            .times(CHARACTER)
+                            .times(size(0).times(RuntimeCallCost.REGEX_CHARACTER));
+            case "validate" ->
+                    size(0).times(CHARACTER)
+                            .times(LONGEST_FORMAT_PATTERN * RuntimeCallCost.REGEX_CHARACTER);
+            case "containsIP" -> ADDRESS.plus(ADDRESS).times(CHARACTER).plus(parsing());
+            case "containsCIDR" ->
+                    ADDRESS.plus(ADDRESS)
+                            .times(CHARACTER)
+                            .plus(ADDRESS.times(CHARACTER))
+                            .plus(CostRange.ONE)
+                            .plus(parsing());
+            default -> CostRange.ONE;
+        };
+    }
+
+    /** What reading an address costs that is given as text. */
+    private CostRange parsing() {
+        return arguments.getFirst().type().kind() == CelKind.STRING
+                ? size(0).times(CHARACTER)
+                : CostRange.ZERO;
+    }
+
+    private CostRange perElement(Operand list) {
+        if (list.type().kind() != CelKind.LIST) {
+            return list.sizeOrUnknown().times(CHARACTER);
+        }
+        CelKind kind = list.type().parameters().getFirst().kind();
+        CostRange each =
+                kind == CelKind.STRING || kind == CelKind.BYTES
+                        ? CostRange.ONE.plus(elementSize(list).times(CHARACTER))
+                        : CostRange.ONE;
+        return list.sizeOrUnknown().times(each);
+    }
+
+    private CostRange elementSize(Operand list) {
+        var path = new ArrayList<>(list.path());
+        path.add("@items");
+        CostRange size = list.path().isEmpty() ? null : estimate.declaredSize(path);
+        return size == null ? CostRange.UNKNOWN : size;
+    }
+
+    private CostRange joined(Operand list) {
+        CostRange count = list.sizeOrUnknown();
+        CostRange text = count.times(elementSize(list));
+        if (arguments.isEmpty()) {
+            return text;
+        }
+        var separators =
+                new CostRange(
+                        count.least() == 0 ? 0 : count.least() - 1,
+                        count.most() == 0 ? 0 : count.most() - 1);
+        return text.plus(size(0).times(separators));
+    }
+
+    /** The size that the result may have; null where nothing is known of it. */
+    @Nullable CostRange resultSize() {
+        if (target != null) {
+            CostRange size = target.sizeOrUnknown();
+            return switch (function) {
+                case "lowerAscii", "upperAscii", "substring", "trim" -> size;
+                case "replace" -> replaced(size);
+                case "split" -> new CostRange(0, splitLimit(size.most()));
+                case "join" -> joined(target);
+                case "find", "findAll" -> new CostRange(0, size.most());
+                default -> null;
+            };
+        }
+        return switch (overload) {
+            case "add_string", "add_bytes", "add_list" -> size(0).plus(size(1));
+            case "conditional" -> size(1).union(size(2));
+            case "string_to_bytes" ->
+                    new CostRange(size(0).least(), CostRange.multiply(size(0).most(), 4));
+            case "bytes_to_string" -> new CostRange(size(0).least() / 4, size(0).most());
+            default ->
+                    function.equals("strings.quote")
+                            ? size(0).plus(size(0)).plus(CostRange.of(2))
+                            : null;
+        };
+    }
+
+    private long splitLimit(long characters) {
+        CelExpr limit = arguments.size() < 2 ? null : arguments.get(1).expression();
+        return limit != null
+                        && limit.getKind() == Kind.CONSTANT
+                        && limit.constant().getKind() == CelConstant.Kind.INT64_VALUE
+                        && limit.constant().int64Value() >= 0
+                ? limit.constant().int64Value()
+                : characters;
+    }
+
+    private CostRange replaced(CostRange text) {
+        CostRange old = size(0);
+        CostRange with = size(1);
+        return new CostRange(
+                shortest(text.least(), old.most(), with.least()),
+                longest(text.most(), old.least(), with.most()));
+    }
+
+    private static long longest(long text, long old, long with) {
+        if (old == 0) {
+            return CostRange.add(CostRange.multiply(CostRange.add(text, 1), with), text);
+        }
+        return Long.compareUnsigned(with, old) <= 0
+                ? text
+                : CostRange.multiply(times(text, old), with);
+    }
+
+    private static long shortest(long text, long old, long with) {
+        if (old == 0) {
+            return CostRange.add(CostRange.multiply(CostRange.add(text, 1), with), text);
+        }
+        return Long.compareUnsigned(old, with) <= 0
+                ? text
+                : CostRange.multiply(times(text, old), with);
+    }
+
+    private static long times(long text, long part) {
+        long whole = Long.divideUnsigned(text, part);
+        return Long.remainderUnsigned(text, part) == 0 ? whole : whole + 1;
+    }
+}

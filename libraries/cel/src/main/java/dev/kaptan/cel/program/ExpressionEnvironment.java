@@ -1,0 +1,142 @@
+package dev.kaptan.cel.program;
+
+import dev.kaptan.cel.library.FunctionLibrary;
+import dev.kaptan.cel.type.DeclaredType;
+import dev.kaptan.cel.value.CelException;
+import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.CelOptions;
+import dev.cel.common.CelValidationException;
+import dev.cel.common.CelValidationResult;
+import dev.cel.common.types.CelType;
+import dev.cel.common.types.CelTypes;
+import dev.cel.compiler.CelCompiler;
+import dev.cel.compiler.CelCompilerFactory;
+import dev.cel.parser.CelMacro;
+import dev.cel.parser.CelStandardMacro;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The variables that expressions may use. Compiles such expressions. */
+public final class ExpressionEnvironment {
+
+    private static final int LONGEST = 100_000;
+    private static final int DEEPEST = 250;
+
+    private static final Pattern NULL = Pattern.compile("\\bnull\\b");
+
+    private final Map<String, DeclaredType> variables;
+    private final List<String> names;
+    private final CelCompiler compiler;
+
+    /** The known types where expressions can make objects of others; null where they cannot. */
+    private final @Nullable Map<String, CelType> objects;
+
+    public ExpressionEnvironment(Map<String, DeclaredType> variables) {
+        this(variables, false, List.of());
+    }
+
+    /** An environment whose expressions may also use {@code cel.bind()}. */
+    public static ExpressionEnvironment withBindings(Map<String, DeclaredType> variables) {
+        return new ExpressionEnvironment(variables, false, List.of(ExtensionMacros.bind()));
+    }
+
+    /**
+     * An environment for expressions that say how an object changes: they can also make values of
+     * the types {@code Object}, {@code Object.spec} and so on, and {@code JSONPatch}.
+     */
+    public static ExpressionEnvironment ofPatches(Map<String, DeclaredType> variables) {
+        return new ExpressionEnvironment(variables, true, List.of());
+    }
+
+    private ExpressionEnvironment(
+            Map<String, DeclaredType> variables, boolean patches, List<CelMacro> macros) {
+        this.variables = Map.copyOf(variables);
+        this.names = List.copyOf(variables.keySet());
+        var objects = new HashMap<String, CelType>();
+        var builder =
+                CelCompilerFactory.standardCelCompilerBuilder()
+                        .setOptions(options())
+                        .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
+                        .addMacros(ExtensionMacros.all())
+                        .addMacros(macros)
+                        .addFunctionDeclarations(FunctionsHolder.FUNCTIONS);
+        if (patches) {
+            builder.addFunctionDeclarations(SignatureParser.functions(FunctionLibrary.ofPatches()));
+        }
+        variables.forEach((name, type) -> builder.addVar(name, DeclaredTypeProvider.of(type, objects)));
+        this.objects = patches ? Map.copyOf(objects) : null;
+        this.compiler = builder.setTypeProvider(new DeclaredTypeProvider(objects)).build();
+    }
+
+    private static final class FunctionsHolder {
+        static final List<dev.cel.common.CelFunctionDecl> FUNCTIONS =
+                SignatureParser.functions(FunctionLibrary.kubernetes().declarations());
+    }
+
+    private static CelOptions options() {
+        return CelOptions.current()
+                .enableHeterogeneousNumericComparisons(true)
+                .enableOptionalSyntax(true)
+                .populateMacroCalls(false)
+                .maxExpressionCodePointSize(LONGEST)
+                .maxParseRecursionDepth(DEEPEST)
+                .build();
+    }
+
+    /**
+     * Compiles an expression.
+     *
+     * @throws CompileException if it has no meaning here
+     */
+    public CelProgram compile(String expression) throws CompileException {
+        CelValidationResult result = compilerOf(expression).compile(expression);
+        if (result.hasError()) {
+            throw CompileErrorMessages.of(result, expression);
+        }
+        try {
+            CelAbstractSyntaxTree tree = result.getAst();
+            LiteralValidator.check(tree, expression);
+            var planner = new ProgramPlanner(tree, names);
+            EvalNode root = planner.plan();
+            return new CelProgram(
+                    root,
+                    planner.slotCount(),
+                    names,
+                    used(tree),
+                    shown(tree.getResultType()),
+                    new CostEstimator(tree, variables).total());
+        } catch (CelException e) {
+            throw new CompileException(CompileException.INSTANTIATION + e.getMessage());
+        } catch (CelValidationException | IllegalArgumentException e) {
+            throw new CompileException(CompileException.COMPILATION + e.getMessage());
+        }
+    }
+
+    /** One that knows the types of the objects that the expression makes. */
+    private CelCompiler compilerOf(String expression) {
+        if (objects == null) {
+            return compiler;
+        }
+        var all = new HashMap<>(objects);
+        all.putAll(ConstructedTypes.of(compiler.parse(expression)));
+        return compiler.toCompilerBuilder().setTypeProvider(new DeclaredTypeProvider(all)).build();
+    }
+
+    /** A type's name; cel-java calls that of null otherwise. */
+    static String shown(CelType type) {
+        return NULL.matcher(CelTypes.format(type)).replaceAll("null_type");
+    }
+
+    private static Set<String> used(CelAbstractSyntaxTree tree) {
+        var used = new HashSet<String>();
+        tree.getReferenceMap().values().forEach(reference -> used.add(reference.name()));
+        return used;
+    }
+}

@@ -1,0 +1,151 @@
+package dev.kaptan.cel.program;
+
+import dev.kaptan.cel.library.FormatClause;
+import dev.kaptan.cel.library.GoDurations;
+import dev.kaptan.cel.library.GoTimes;
+import dev.kaptan.cel.library.RegexFunctions;
+import dev.kaptan.cel.value.CelException;
+import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.CelSourceLocation;
+import dev.cel.common.ast.CelConstant;
+import dev.cel.common.ast.CelExpr;
+import dev.cel.common.ast.CelExpr.CelCall;
+import dev.cel.common.ast.CelExpr.CelList;
+import dev.cel.common.ast.CelExpr.CelMap;
+import dev.cel.common.ast.CelExpr.ExprKind.Kind;
+import dev.cel.common.ast.CelExprVisitor;
+import dev.cel.common.types.CelKind;
+import dev.cel.common.types.CelType;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Finds literals that would fail in every evaluation: patterns, durations, times, formats. */
+final class LiteralValidator extends CelExprVisitor {
+
+    private final CelAbstractSyntaxTree tree;
+    private final String expression;
+    private final List<String> errors = new ArrayList<>();
+
+    private LiteralValidator(CelAbstractSyntaxTree tree, String expression) {
+        this.tree = tree;
+        this.expression = expression;
+    }
+
+    static void check(CelAbstractSyntaxTree tree, String expression) throws CompileException {
+        var checks = new LiteralValidator(tree, expression);
+        checks.visit(tree.getExpr());
+        if (!checks.errors.isEmpty()) {
+            throw new CompileException(
+                    CompileException.COMPILATION + String.join("\n", checks.errors));
+        }
+    }
+
+    @Override
+    protected void visit(CelExpr expr, CelCall call) {
+        switch (call.function()) {
+            case "matches" -> literal(call, "matches", RegexFunctions::pattern);
+            case "duration" -> literal(call, "duration", GoDurations::parse);
+            case "timestamp" -> literal(call, "timestamp", GoTimes::parse);
+            case "format" -> {
+                format(expr, call);
+                // What is formatted may be of different types.
+                return;
+            }
+            default -> {
+                // Other functions take every value of their types.
+            }
+        }
+        super.visit(expr, call);
+    }
+
+    @Override
+    protected void visit(CelExpr expr, CelList list) {
+        CelType first = null;
+        for (int index = 0; index < list.elements().size(); index++) {
+            CelExpr element = list.elements().get(index);
+            first = sameAs(first, element, list.optionalIndices().contains(index));
+        }
+        super.visit(expr, list);
+    }
+
+    @Override
+    protected void visit(CelExpr expr, CelMap map) {
+        CelType key = null;
+        CelType value = null;
+        for (CelMap.Entry entry : map.entries()) {
+            key = sameAs(key, entry.key(), false);
+            value = sameAs(value, entry.value(), entry.optionalEntry());
+        }
+        super.visit(expr, map);
+    }
+
+    /** Refuses an element whose type is not that of the first one, which is returned. */
+    private CelType sameAs(@Nullable CelType first, CelExpr element, boolean optional) {
+        CelType type = tree.getTypeOrThrow(element.id());
+        boolean known = optional && !type.parameters().isEmpty(); // dyn and null have none
+        CelType content = known ? type.parameters().getFirst() : type;
+        if (first != null && !first.equals(content)) {
+            error(
+                    element,
+                    "expected type '%s' but found '%s'"
+                            .formatted(ExpressionEnvironment.shown(first), ExpressionEnvironment.shown(content)));
+        }
+        return first == null ? content : first;
+    }
+
+    private void literal(CelCall call, String function, Consumer<String> reader) {
+        CelExpr argument = call.args().getLast();
+        if (isText(argument)) {
+            try {
+                reader.accept(argument.constant().stringValue());
+            } catch (CelException | IllegalArgumentException failed) {
+                error(argument, "invalid " + function + " argument");
+            }
+        }
+    }
+
+    private static boolean isText(CelExpr argument) {
+        return argument.getKind() == Kind.CONSTANT
+                && argument.constant().getKind() == CelConstant.Kind.STRING_VALUE;
+    }
+
+    private void format(CelExpr expr, CelCall call) {
+        CelExpr format = call.target().orElseThrow();
+        if (!isText(format) || call.args().getFirst().getKind() != Kind.LIST) {
+            return;
+        }
+        List<CelExpr> arguments = call.args().getFirst().list().elements();
+        List<FormatClause> clauses;
+        try {
+            clauses = FormatClause.read(format.constant().stringValue());
+        } catch (CelException e) {
+            error(expr, String.valueOf(e.getMessage()));
+            return;
+        }
+        int needed = clauses.size() - 1;
+        for (int index = 0; index < Math.min(needed, arguments.size()); index++) {
+            CelType type = tree.getTypeOrThrow(arguments.get(index).id());
+            String wrong =
+                    type.kind() == CelKind.DYN ? null : clauses.get(index).objectionTo(type.name());
+            if (wrong != null) {
+                error(arguments.get(index), "error during formatting: " + wrong);
+            }
+        }
+        if (needed > arguments.size()) {
+            error(expr, "index " + arguments.size() + " out of range");
+        } else if (needed < arguments.size()) {
+            error(expr, FormatClause.tooMany(needed, arguments.size()));
+        }
+    }
+
+    private void error(CelExpr place, String message) {
+        Integer offset = tree.getSource().getPositionsMap().getOrDefault(place.id(), 0);
+        CelSourceLocation location =
+                tree.getSource().getOffsetLocation(offset).orElse(CelSourceLocation.of(1, 0));
+        errors.add(CompileErrorMessages.at(location, message, expression));
+    }
+}

@@ -1,0 +1,124 @@
+package dev.kaptan.cel.program;
+
+import dev.kaptan.cel.library.FunctionLibrary.Declaration;
+import dev.cel.common.CelFunctionDecl;
+import dev.cel.common.CelOverloadDecl;
+import dev.cel.common.types.CelType;
+import dev.cel.common.types.ListType;
+import dev.cel.common.types.MapType;
+import dev.cel.common.types.OpaqueType;
+import dev.cel.common.types.OptionalType;
+import dev.cel.common.types.SimpleType;
+import dev.cel.common.types.TypeParamType;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the libraries' signatures, {@code list(T).(int, int) list(T)}. */
+final class SignatureParser {
+
+    private final String text;
+    private int position;
+
+    private SignatureParser(String text) {
+        this.text = text;
+    }
+
+    /** One declaration for each function, with all its overloads. */
+    static List<CelFunctionDecl> functions(List<Declaration> declarations) {
+        Map<String, List<CelOverloadDecl>> overloads = new LinkedHashMap<>();
+        for (Declaration declaration : declarations) {
+            overloads
+                    .computeIfAbsent(declaration.function(), absent -> new ArrayList<>())
+                    .add(overload(declaration));
+        }
+        return overloads.entrySet().stream()
+                .map(each -> CelFunctionDecl.newFunctionDeclaration(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    /** The identifier of an overload, by which costs are told apart. */
+    static String id(String function, String signature) {
+        return function + " " + signature;
+    }
+
+    private static CelOverloadDecl overload(Declaration declaration) {
+        var signature = new SignatureParser(declaration.signature());
+        var parameters = new ArrayList<CelType>();
+        boolean member = signature.text.charAt(0) != '(';
+        if (member) {
+            parameters.add(signature.type());
+            signature.expect('.');
+        }
+        parameters.addAll(signature.parameters());
+        signature.expect(' ');
+        CelType result = signature.type();
+        String id = id(declaration.function(), declaration.signature());
+        return member
+                ? CelOverloadDecl.newMemberOverload(id, result, parameters)
+                : CelOverloadDecl.newGlobalOverload(id, result, parameters);
+    }
+
+    private List<CelType> parameters() {
+        var types = new ArrayList<CelType>();
+        expect('(');
+        while (text.charAt(position) != ')') {
+            types.add(type());
+            if (text.charAt(position) == ',') {
+                expect(',');
+                expect(' ');
+            }
+        }
+        expect(')');
+        return types;
+    }
+
+    private void expect(char unit) {
+        if (text.charAt(position++) != unit) {
+            throw new IllegalArgumentException(text + " is no signature");
+        }
+    }
+
+    private CelType type() {
+        int start = position;
+        while (position < text.length() && isName(position)) {
+            position++;
+        }
+        String name = text.substring(start, position);
+        return switch (name) {
+            case "list" -> ListType.create(parameters().getFirst());
+            case "optional" -> OptionalType.create(parameters().getFirst());
+            case "map" -> {
+                List<CelType> types = parameters();
+                yield MapType.create(types.get(0), types.get(1));
+            }
+            default -> simple(name);
+        };
+    }
+
+    /** A dot belongs to a name unless the parameters follow it. */
+    private boolean isName(int index) {
+        char unit = text.charAt(index);
+        return Character.isLetterOrDigit(unit)
+                || unit == '_'
+                || unit == '.' && text.charAt(index + 1) != '(';
+    }
+
+    /** The type of this name; one capital letter is any type. */
+    static CelType simple(String name) {
+        return switch (name) {
+            case "dyn" -> SimpleType.DYN;
+            case "bool" -> SimpleType.BOOL;
+            case "int" -> SimpleType.INT;
+            case "uint" -> SimpleType.UINT;
+            case "double" -> SimpleType.DOUBLE;
+            case "string" -> SimpleType.STRING;
+            case "bytes" -> SimpleType.BYTES;
+            case "duration", "google.protobuf.Duration" -> SimpleType.DURATION;
+            case "timestamp", "google.protobuf.Timestamp" -> SimpleType.TIMESTAMP;
+            default -> name.length() == 1 ? TypeParamType.create(name) : OpaqueType.create(name);
+        };
+    }
+}

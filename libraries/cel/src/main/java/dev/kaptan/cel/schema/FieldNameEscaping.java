@@ -1,0 +1,53 @@
+package dev.kaptan.cel.schema;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Names of properties as names of fields: {@code a-b} is {@code a__dash__b} in expressions (<a
+ * href="https://kubernetes.io/docs/reference/using-api/cel/#escaping">escaping</a>).
+ */
+public final class FieldNameEscaping {
+
+    private static final Set<String> RESERVED =
+            Set.of(
+                    "true",
+                    "false",
+                    "null",
+                    "in",
+                    "as",
+                    "break",
+                    "const",
+                    "continue",
+                    "else",
+                    "for",
+                    "function",
+                    "if",
+                    "import",
+                    "let",
+                    "loop",
+                    "package",
+                    "namespace",
+                    "return",
+                    "var",
+                    "void",
+                    "while");
+    private static final Pattern IDENTIFIER = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
+
+    private FieldNameEscaping() {}
+
+    /** The name in expressions; null if the property cannot be named there. */
+    public static @Nullable String escape(String property) {
+        if (RESERVED.contains(property)) {
+            return "__" + property + "__";
+        }
+        String escaped =
+                property.replace("__", "__underscores__")
+                        .replace(".", "__dot__")
+                        .replace("-", "__dash__")
+                        .replace("/", "__slash__");
+        return IDENTIFIER.matcher(escaped).matches() ? escaped : null;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.kaptan.client.boot;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import java.io.IOException;
+import java.util.Locale;
+
+/**
+ * Lets users read the paths for which they have the right, by their bearer tokens. The health check
+ * is for everybody.
+ */
+final class DelegatedAuthFilter extends HttpFilter {
+    private static final long serialVersionUID = 1L;
+    private static final String HEALTH = "/healthz";
+
+    private final transient DelegatedAuthorizer access;
+
+    DelegatedAuthFilter(KubernetesClient client) {
+        this.access = new DelegatedAuthorizer(client);
+    }
+
+    @Override
+    protected void doFilter(
+            HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        int verdict =
+                request.getRequestURI().equals(HEALTH)
+                        ? HttpServletResponse.SC_OK
+                        : verdict(request);
+        if (verdict == HttpServletResponse.SC_OK) {
+            chain.doFilter(request, response);
+        } else {
+            response.setStatus(verdict);
+            response.setContentType("text/plain");
+            response.getWriter().println(text(verdict));
+        }
+    }
+
+    private static String text(int verdict) {
+        return switch (verdict) {
+            case HttpServletResponse.SC_UNAUTHORIZED -> "Unauthorized: a bearer token is needed";
+            case HttpServletResponse.SC_FORBIDDEN -> "Forbidden";
+            default -> "the API server, which knows who may read this, does not answer";
+        };
+    }
+
+    private int verdict(HttpServletRequest request) {
+        return access.verdict(
+                request,
+                user ->
+                        user.withNewNonResourceAttributes()
+                                .withPath(request.getRequestURI())
+                                .withVerb(request.getMethod().toLowerCase(Locale.ROOT))
+                                .endNonResourceAttributes()
+                                .build());
+    }
+}

@@ -1,0 +1,23 @@
+package dev.kaptan.client.boot;
+
+import dev.kaptan.client.cache.SharedInformers;
+
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+
+/** Down until everything that the service mirrors has been listed once. */
+final class InformerSyncHealthIndicator implements HealthIndicator {
+    private final SharedInformers informers;
+
+    InformerSyncHealthIndicator(SharedInformers informers) {
+        this.informers = informers;
+    }
+
+    @Override
+    public Health health() {
+        var unsynced = informers.unsynced();
+        return unsynced.isEmpty()
+                ? Health.up().build()
+                : Health.down().withDetail("waitingFor", unsynced).build();
+    }
+}

@@ -1,0 +1,17 @@
+package dev.kaptan.client.boot;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Guards the port of a component that any process of the machine reaches. */
+@Configuration(proxyBeanMethods = false)
+public class MetricsAuthConfiguration {
+
+    @Bean
+    FilterRegistrationBean<DelegatedAuthFilter> reviewFilter(KubernetesClient client) {
+        return new FilterRegistrationBean<>(new DelegatedAuthFilter(client));
+    }
+}

@@ -1,0 +1,53 @@
+package dev.kaptan.client.cache;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tells one handler of changes. A handler that fails on an object is told of the next change as if
+ * the failed one had not been: it sees only states that it can compare with one that it accepted.
+ */
+final class HandlerDispatcher<T extends HasMetadata> {
+    private final InformerEventHandler<? super T> handler;
+    private final SkippedObjectTracker skips;
+
+    /** What the handler accepted last of the objects that it failed on; null if nothing. */
+    private final Map<ObjectKey, @Nullable T> accepted = new HashMap<>();
+
+    HandlerDispatcher(InformerEventHandler<? super T> handler, SkippedObjectTracker skips) {
+        this.handler = handler;
+        this.skips = skips;
+    }
+
+    /**
+     * @param before null for an object that is new in the mirror
+     */
+    void changed(@Nullable T before, T after) {
+        var key = ObjectKey.of(after);
+        var known = accepted.isEmpty() ? before : accepted.getOrDefault(key, before);
+        try {
+            if (known == null) {
+                handler.added(after);
+            } else {
+                handler.updated(known, after);
+            }
+            accepted.remove(key);
+        } catch (RuntimeException failure) {
+            accepted.put(key, known);
+            skips.failed(failure);
+        }
+    }
+
+    void deleted(T last) {
+        var known = accepted.remove(ObjectKey.of(last));
+        try {
+            handler.deleted(known == null ? last : known);
+        } catch (RuntimeException failure) {
+            skips.failed(failure);
+        }
+    }
+}

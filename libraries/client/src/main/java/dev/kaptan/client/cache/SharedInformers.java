@@ -1,0 +1,151 @@
+package dev.kaptan.client.cache;
+
+import dev.kaptan.client.workqueue.Backoff;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The informers of a component: one for each resource, shared by all users.
+ *
+ * <p>Request informers, add indexes and handlers, then call {@link #start()}. Informers that are
+ * requested later start at once. Each costs one thread that blocks on its watch.
+ */
+public final class SharedInformers implements AutoCloseable {
+    private static final Backoff BACKOFF =
+            Backoff.exponential(Duration.ofMillis(200), Duration.ofSeconds(10)).jittered(0.2);
+    private static final Duration HANDSHAKE_PATIENCE = Duration.ofSeconds(2);
+
+    private final KubernetesClient client;
+    private final FirstRequestGate handshake = new FirstRequestGate(HANDSHAKE_PATIENCE);
+    private final SkippedObjectListener skips;
+    private final Map<WatchedResource<?>, RunningInformer<?>> all = new LinkedHashMap<>();
+    private final ReentrantLock lock = new ReentrantLock();
+    private boolean started;
+
+    /**
+     * @param skips hears of the objects that cannot be handled
+     */
+    public SharedInformers(KubernetesClient client, SkippedObjectListener skips) {
+        this.client = client;
+        this.skips = skips;
+    }
+
+    /** The informer of a type over all namespaces. */
+    public <T extends HasMetadata> Informer<T> of(Class<T> type) {
+        return of(WatchedResource.of(type));
+    }
+
+    /** The informer of a resource; the same one for an equal resource. */
+    @SuppressWarnings("unchecked") // the resource names the type
+    public <T extends HasMetadata> Informer<T> of(WatchedResource<T> resource) {
+        lock.lock();
+        try {
+            return (Informer<T>) all.computeIfAbsent(resource, absent -> create(resource)).informer;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private <T extends HasMetadata> RunningInformer<T> create(WatchedResource<T> resource) {
+        var running = new RunningInformer<>(new ListWatch<>(client, handshake, resource), resource, skips);
+        if (started) {
+            running.start();
+        }
+        return running;
+    }
+
+    /** Starts listing and watching; returns at once, also when the server is not there yet. */
+    public void start() {
+        lock.lock();
+        try {
+            if (!started) {
+                started = true;
+                all.values().forEach(RunningInformer::start);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits until every informer has its first list; false when that took longer. */
+    public boolean awaitSync(Duration atMost) throws InterruptedException {
+        var deadline = Instant.now().plus(atMost);
+        for (var informer : informers()) {
+            if (!informer.awaitSync(Duration.between(Instant.now(), deadline))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The paths that have not been listed yet: what a health check names. */
+    public List<String> unsynced() {
+        return informers().stream()
+                .filter(informer -> !informer.synced())
+                .map(informer -> informer.resource().path())
+                .toList();
+    }
+
+    private List<Informer<?>> informers() {
+        lock.lock();
+        try {
+            return all.values().stream().<Informer<?>>map(running -> running.informer).toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Stops watching a resource and forgets its informer. */
+    public void stop(WatchedResource<?> resource) {
+        lock.lock();
+        try {
+            var running = all.remove(resource);
+            if (running != null) {
+                running.stop();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        lock.lock();
+        try {
+            all.values().forEach(RunningInformer::stop);
+            all.clear();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static final class RunningInformer<T extends HasMetadata> {
+        private final Informer<T> informer;
+        private final Reflector<T> reflector;
+        private final Thread thread;
+
+        RunningInformer(ListWatch<T> server, WatchedResource<T> resource, SkippedObjectListener skips) {
+            informer = new Informer<>(resource, skips);
+            reflector = new Reflector<>(server, informer, BACKOFF);
+            thread = BlockingIoThreads.builder().name("watch " + resource.path()).unstarted(reflector);
+        }
+
+        void start() {
+            thread.start();
+        }
+
+        void stop() {
+            reflector.stop();
+            thread.interrupt();
+        }
+    }
+}

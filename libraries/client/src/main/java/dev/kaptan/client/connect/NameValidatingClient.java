@@ -1,0 +1,118 @@
+package dev.kaptan.client.connect;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.Client;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
+import io.fabric8.kubernetes.client.dsl.MixedOperation;
+import io.fabric8.kubernetes.client.dsl.Nameable;
+import io.fabric8.kubernetes.client.dsl.Namespaceable;
+import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.TypeVariable;
+import java.util.List;
+
+/**
+ * Validates every name that a caller gives to fabric8's DSL (ADR 45). fabric8 joins names into a
+ * URL as they are, after which no interceptor can tell the name {@code web/log} from a subresource,
+ * and it has no hook before that. So the client, and each step of the DSL up to the name, is a
+ * proxy.
+ */
+public final class NameValidatingClient implements InvocationHandler {
+
+    private final Object delegate;
+
+    private NameValidatingClient(Object delegate) {
+        this.delegate = delegate;
+    }
+
+    /** The same client, which throws {@link InvalidNameException} instead of sending a bad name. */
+    public static KubernetesClient of(KubernetesClient client) {
+        return Proxy.isProxyClass(client.getClass())
+                ? client
+                : (KubernetesClient) wrap(client, NamespacedKubernetesClient.class);
+    }
+
+    private static Object wrap(Object target, Class<?> type) {
+        return Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, new NameValidatingClient(target));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+            throws Throwable {
+        String name = method.getName();
+        if (arguments != null && name.equals("equals")) {
+            return proxy == arguments[0];
+        }
+        if (arguments != null && arguments.length > 0) {
+            validate(name, arguments[0]);
+        }
+        Object result;
+        try {
+            result = method.invoke(delegate, arguments);
+        } catch (InvocationTargetException failed) {
+            throw failed.getCause();
+        }
+        Class<?> type = nextStep(proxy, method, result);
+        return result == null || type == null ? result : wrap(result, type);
+    }
+
+    /** The interface of a result that accepts further names; null for any other result. */
+    private static @Nullable Class<?> nextStep(
+            Object proxy, Method method, @Nullable Object result) {
+        if (result instanceof NamespacedKubernetesClient) {
+            return NamespacedKubernetesClient.class;
+        }
+        if (proxy instanceof MixedOperation<?, ?, ?> && method.getName().equals("inNamespace")) {
+            return MixedOperation.class;
+        }
+        Class<?> declared = method.getReturnType();
+        boolean acceptsNames =
+                Client.class.isAssignableFrom(declared)
+                        || Nameable.class.isAssignableFrom(declared)
+                        || Namespaceable.class.isAssignableFrom(declared)
+                        || declared == NamespaceableResource.class;
+        // The caller casts the result of a generic method to a type that is unknown here.
+        return acceptsNames
+                        && declared.isInterface()
+                        && !(method.getGenericReturnType() instanceof TypeVariable<?>)
+                ? declared
+                : null;
+    }
+
+    private static void validate(String method, @Nullable Object argument) {
+        switch (method) {
+            case "withName", "inNamespace", "getApiGroup" -> {
+                if (argument instanceof String name) {
+                    validateIfSet(name);
+                }
+            }
+            case "getApiResources", "genericKubernetesResources" -> {
+                if (argument instanceof String groupVersion) {
+                    List.of(groupVersion.split("/", 2)).forEach(PathSegments::requireLiteral);
+                }
+            }
+            case "resource" -> {
+                if (argument instanceof HasMetadata object && object.getMetadata() != null) {
+                    validateIfSet(object.getMetadata().getNamespace());
+                    validateIfSet(object.getMetadata().getName());
+                }
+            }
+            default -> {}
+        }
+    }
+
+    /** An object may have no namespace, or only a generateName. fabric8 checks what it requires. */
+    private static void validateIfSet(@Nullable String name) {
+        if (name != null && !name.isEmpty()) {
+            PathSegments.requireLiteral(name);
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package dev.kaptan.client.connect;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+
+import tools.jackson.databind.ObjectMapper;
+
+/** Reads {@code "items": null}, which servers in Go write for an empty list, as one. */
+final class NullTolerantSerialization extends KubernetesSerialization {
+
+    @Override
+    protected ObjectMapper configureMapper(ObjectMapper mapper) {
+        return super.configureMapper(mapper)
+                .rebuild()
+                .changeDefaultNullHandling(nulls -> JsonSetter.Value.forValueNulls(Nulls.SKIP))
+                .build();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.kaptan.client.event;
+
+import dev.kaptan.client.cache.SkippedObjectListener;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.micrometer.core.instrument.Counter;
+
+/**
+ * Shows skipped objects to people: once in the log, as Events of the object, and in the meter
+ * {@code informer.skipped.objects}.
+ */
+public final class SkippedObjectReporter implements SkippedObjectListener {
+    /** The reason of the Event that says that a component skips an object. */
+    public static final String SKIPPED = "ObjectSkipped";
+
+    /** The reason of the Event that says that it no longer does. */
+    public static final String HANDLED = "ObjectHandled";
+
+    private final SkippedObjectListener log = SkippedObjectListener.toLog();
+    private final EventRecorder events;
+    private final Counter objects;
+
+    SkippedObjectReporter(EventRecorder events, Counter objects) {
+        this.events = events;
+        this.objects = objects;
+    }
+
+    @Override
+    public void skipped(HasMetadata object, RuntimeException cause) {
+        log.skipped(object, cause);
+        objects.increment();
+        warn(object, cause);
+    }
+
+    @Override
+    public void stillSkipped(HasMetadata object, RuntimeException cause) {
+        log.stillSkipped(object, cause);
+        warn(object, cause);
+    }
+
+    private void warn(HasMetadata object, RuntimeException cause) {
+        events.warning(
+                object, SKIPPED, "Cannot be handled and is skipped until it changes: " + cause);
+    }
+
+    @Override
+    public void ended(HasMetadata object) {
+        log.ended(object);
+        events.normal(object, HANDLED, "Is no longer skipped");
+    }
+}

@@ -1,0 +1,66 @@
+package dev.kaptan.client.gateway;
+
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The rules of a route, whatever Gateway it is attached to.
+ *
+ * @param ignored fields that have no effect, such as {@code rules[0].retry}
+ */
+public record ResolvedRoute(HTTPRoute route, List<ResolvedRouteRule> rules, List<String> ignored) {
+
+    public ResolvedRoute {
+        rules = List.copyOf(rules);
+        ignored = List.copyOf(ignored);
+    }
+
+    public static ResolvedRoute of(HTTPRoute route, GatewayReferenceResolver references) {
+        var namespace = route.getMetadata().getNamespace();
+        var rules = new ArrayList<ResolvedRouteRule>();
+        var ignored = new ArrayList<String>();
+        for (var rule : route.getSpec().getRules()) {
+            var field = "rules[%d]".formatted(rules.size());
+            if (rule.getRetry() != null) {
+                ignored.add(field + ".retry");
+            }
+            if (rule.getSessionPersistence() != null) {
+                ignored.add(field + ".sessionPersistence");
+            }
+            rules.add(
+                    new ResolvedRouteRule(
+                            rule,
+                            RouteRuleValidator.problem(rule),
+                            rule.getBackendRefs().stream()
+                                    .map(each -> ResolvedBackend.of(each, namespace, references))
+                                    .toList()));
+        }
+        return new ResolvedRoute(route, rules, ignored);
+    }
+
+    /** What is wrong with rules; the numbers are those of the list. */
+    public List<GatewayProblem> problems() {
+        var problems = new ArrayList<GatewayProblem>();
+        for (int i = 0; i < rules.size(); i++) {
+            var problem = rules.get(i).problem();
+            if (problem != null) {
+                problems.add(
+                        new GatewayProblem(
+                                problem.reason(), "rules[%d]: %s".formatted(i, problem.message())));
+            }
+        }
+        return problems;
+    }
+
+    /** What the route refers to in vain. */
+    public Stream<GatewayProblem> unresolved() {
+        return rules.stream()
+                .flatMap(rule -> rule.backends().stream())
+                .map(ResolvedBackend::problem)
+                .filter(Objects::nonNull);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.kaptan.client.manifest;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.utils.Serialization;
+
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DatabindException;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads the objects of a YAML or JSON text. */
+public final class ManifestParser {
+    private static final Pattern NOT_IN_PATH = Pattern.compile("[/%?#]");
+    private static final int DEEPEST = 10;
+
+    private final String file;
+    private final List<ManifestObject> objects = new ArrayList<>();
+
+    private ManifestParser(String file) {
+        this.file = file;
+    }
+
+    /**
+     * All objects in their order; those of a {@code List} one by one.
+     *
+     * @param file begins what is said of mistakes
+     * @throws ManifestException if the text is no list of objects
+     */
+    public static List<ManifestObject> parse(String file, String text) {
+        var found = new ManifestParser(file);
+        var settings = LoadSettings.builder().setLabel(file).build();
+        try {
+            var nodes = new Compose(settings).composeAllFromString(text).iterator();
+            var values = new Load(settings).loadAllFromString(text).iterator();
+            while (nodes.hasNext() && values.hasNext()) {
+                var node = nodes.next();
+                var value = values.next();
+                if (value != null) {
+                    found.add(node, value);
+                }
+            }
+        } catch (MarkedYamlEngineException malformed) {
+            int line = malformed.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
+            throw new ManifestException(
+                    file + ":" + line + ": " + malformed.getProblem(), malformed);
+        } catch (YamlEngineException malformed) {
+            throw new ManifestException(file + ": " + malformed.getMessage(), malformed);
+        }
+        return List.copyOf(found.objects);
+    }
+
+    private void add(Node node, Object value) {
+        var place = file + ":" + FieldLineLocator.line(node) + ": ";
+        if (!(node instanceof MappingNode mapping) || !(value instanceof Map<?, ?> fields)) {
+            throw new ManifestException(place + "expected an object with apiVersion and kind");
+        }
+        if (String.valueOf(fields.get("kind")).endsWith("List")
+                && fields.get("items") instanceof List<?> items
+                && FieldLineLocator.value(mapping, "items") instanceof SequenceNode sequence) {
+            for (int i = 0; i < items.size(); i++) {
+                add(sequence.getValue().get(i), items.get(i));
+            }
+            return;
+        }
+        for (var field : List.of("apiVersion", "kind", "metadata")) {
+            if (fields.get(field) == null) {
+                throw new ManifestException(place + "the object has no " + field);
+            }
+        }
+        var object = read(mapping, value);
+        requireInPath(mapping, "metadata.name", object.getMetadata().getName());
+        requireInPath(mapping, "metadata.namespace", object.getMetadata().getNamespace());
+        objects.add(new ManifestObject(file, node, object));
+    }
+
+    private GenericKubernetesResource read(MappingNode node, Object value) {
+        try {
+            return Serialization.unmarshal(
+                    Serialization.asJson(value), GenericKubernetesResource.class);
+        } catch (RuntimeException unreadable) {
+            throw wrong(node, misread(unreadable), "has the wrong type", unreadable);
+        }
+    }
+
+    /** The field that the client could not read; empty for the object as a whole. */
+    private static String misread(Throwable failure) {
+        for (var cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof DatabindException mismatch) {
+                return mismatch.getPath().stream()
+                        .limit(DEEPEST)
+                        .map(JacksonException.Reference::getPropertyName)
+                        .takeWhile(Objects::nonNull)
+                        .collect(Collectors.joining("."));
+            }
+        }
+        return "";
+    }
+
+    /** The client puts names into addresses as they are. */
+    private void requireInPath(MappingNode node, String field, @Nullable String name) {
+        if (name == null) {
+            return;
+        }
+        var sign = NOT_IN_PATH.matcher(name);
+        if (sign.find()) {
+            throw wrong(
+                    node,
+                    field,
+                    "Invalid value: \"%s\": may not contain '%s'".formatted(name, sign.group()),
+                    null);
+        }
+        if (name.equals(".") || name.equals("..")) {
+            throw wrong(
+                    node,
+                    field,
+                    "Invalid value: \"%s\": may not be '%s'".formatted(name, name),
+                    null);
+        }
+    }
+
+    private ManifestException wrong(
+            MappingNode node, String field, String message, @Nullable Throwable cause) {
+        return new ManifestException(
+                "%s:%d: %s %s"
+                        .formatted(
+                                file,
+                                FieldLineLocator.line(node, field),
+                                field.isEmpty() ? "the object" : field + ":",
+                                message),
+                cause);
+    }
+}

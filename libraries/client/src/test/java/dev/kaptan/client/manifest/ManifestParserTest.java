@@ -1,0 +1,57 @@
+package dev.kaptan.client.manifest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ManifestParserTest {
+
+    private static String map(String metadata) {
+        return "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  labels: {}\n  " + metadata + "\n";
+    }
+
+    /** In an address they would lead to another object or cut off the parameters. */
+    @ParameterizedTest
+    @CsvSource({"a/b,/", "../../nodes/x,/", "a?dryRun=All,?", "a#b,#", "a%2fb,%"})
+    void namesThatChangeAnAddressAreRefusedByFileAndLine(String name, String sign) {
+        for (var field : new String[] {"name", "namespace"}) {
+            assertThatThrownBy(() ->
+                            ManifestParser.parse("a.yaml", map(field + ": \"" + name + "\"")))
+                    .isInstanceOf(ManifestException.class)
+                    .hasMessage(
+                            "a.yaml:5: metadata.%s: Invalid value: \"%s\": may not contain '%s'",
+                            field, name, sign);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".", ".."})
+    void namesOfDirectoriesAreRefused(String name) {
+        assertThatThrownBy(() -> ManifestParser.parse("a.yaml", map("name: " + name)))
+                .hasMessageContaining("may not be '" + name + "'");
+    }
+
+    /** Roles may have such names. */
+    @ParameterizedTest
+    @ValueSource(strings = {"system:node", "A role.of_mine"})
+    void otherNamesAreTheServersToJudge(String name) {
+        assertThat(ManifestParser.parse("a.yaml", map("name: " + name))).hasSize(1);
+    }
+
+    @Test
+    void aFieldOfTheWrongTypeIsNamed() {
+        assertThatThrownBy(() -> ManifestParser.parse("a.yaml", map("annotations: [a]")))
+                .hasMessage("a.yaml:5: metadata.annotations: has the wrong type");
+        assertThatThrownBy(() ->
+                        ManifestParser.parse(
+                                "a.yaml",
+                                "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: &d"
+                                        + " {a: *d}}"))
+                .isInstanceOf(ManifestException.class)
+                .hasMessageStartingWith("a.yaml:1: ");
+    }
+}

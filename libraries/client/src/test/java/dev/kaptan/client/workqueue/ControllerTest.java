@@ -1,0 +1,89 @@
+package dev.kaptan.client.workqueue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.time.InstantSource;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+@Timeout(60)
+class ControllerTest {
+    private final ControllerFactory controllers =
+            new ControllerFactory(new SimpleMeterRegistry(), InstantSource.system(), "test");
+
+    @Test
+    void aFailureIsRetriedUntilItSucceeds() throws Exception {
+        var attempts = new AtomicInteger();
+        var succeeded = new CountDownLatch(1);
+        Reconciler<String> flaky =
+                key -> {
+                    if (attempts.incrementAndGet() < 4) {
+                        throw new IllegalStateException("not yet");
+                    }
+                    succeeded.countDown();
+                    return ReconcileResult.done();
+                };
+        try (var controller = controllers.controller("flaky", 2, flaky)) {
+            controller.start();
+            controller.queue().add("key");
+            assertThat(succeeded.await(30, TimeUnit.SECONDS)).isTrue();
+        }
+        assertThat(attempts).hasValue(4);
+    }
+
+    @Test
+    void anObjectThatOverflowsTheStackEndsNoWorker() throws Exception {
+        var others = new CountDownLatch(1);
+        Reconciler<String> deep =
+                key -> {
+                    if (key.equals("deep")) {
+                        throw new StackOverflowError();
+                    }
+                    others.countDown();
+                    return ReconcileResult.done();
+                };
+        try (var controller = controllers.controller("deep", 1, deep)) {
+            controller.start();
+            controller.queue().add("deep");
+            controller.queue().add("other");
+            assertThat(others.await(30, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    @Test
+    void closingInterruptsAWorkerThatBlocks() throws Exception {
+        var working = new CountDownLatch(1);
+        var interrupted = new CountDownLatch(1);
+        Reconciler<String> stuck =
+                key -> {
+                    working.countDown();
+                    try {
+                        Thread.sleep(60_000);
+                    } catch (InterruptedException e) {
+                        interrupted.countDown();
+                        throw e;
+                    }
+                    return ReconcileResult.done();
+                };
+        var controller = controllers.controller("stuck", 1, stuck);
+        controller.start();
+        controller.queue().add("key");
+        assertThat(working.await(30, TimeUnit.SECONDS)).isTrue();
+        controller.close();
+        assertThat(interrupted.await(30, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void aStartedControllerCanBeClosedBeforeAnythingHappened() {
+        var controller = controllers.<String>controller("idle", 3, key -> ReconcileResult.done());
+        controller.start();
+        controller.close();
+        assertThat(controller.queue().depth()).isZero();
+    }
+}

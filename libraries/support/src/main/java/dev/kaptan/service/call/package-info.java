@@ -1,5 +1,0 @@
-/** Calls of other people's servers; it never decides whom to trust. */
-@NullMarked
-package dev.kaptan.service.call;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Meters that every service has, under the names that dashboards know. */
-@NullMarked
-package dev.kaptan.service.meter;
-
-import org.jspecify.annotations.NullMarked;

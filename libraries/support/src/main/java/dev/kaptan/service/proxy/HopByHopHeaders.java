@@ -1,0 +1,51 @@
+package dev.kaptan.service.proxy;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The headers that stay on their connection, so that no proxy passes them on (RFC 9110 section
+ * 7.6.1).
+ *
+ * @param named by the header {@code Connection}, in lower case
+ */
+public record HopByHopHeaders(List<String> named) {
+
+    private static final Set<String> ALWAYS =
+            Set.of(
+                    "connection",
+                    "keep-alive",
+                    "proxy-authenticate",
+                    "proxy-authorization",
+                    "proxy-connection",
+                    "te",
+                    "trailer",
+                    "transfer-encoding",
+                    "upgrade",
+                    "expect");
+
+    public HopByHopHeaders {
+        named = List.copyOf(named);
+    }
+
+    /**
+     * @param connection all values of the header {@code Connection}
+     */
+    public static HopByHopHeaders of(Stream<String> connection) {
+        return new HopByHopHeaders(
+                connection
+                        .flatMap(value -> Arrays.stream(value.split(",")))
+                        .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                        .toList());
+    }
+
+    /**
+     * @param name in lower case
+     */
+    public boolean contains(String name) {
+        return ALWAYS.contains(name) || named.contains(name);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.kaptan.service.tls;
+
+import java.net.Socket;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/** Decides on the certificates of servers alone, the same way for every kind of connection. */
+public abstract class ServerOnlyTrustManager extends X509ExtendedTrustManager {
+
+    /**
+     * @param type the key exchange, as JSSE names it
+     * @throws CertificateException where the server is not trusted
+     */
+    protected abstract void verify(X509Certificate[] chain, String type)
+            throws CertificateException;
+
+    @Override
+    public final void checkServerTrusted(X509Certificate[] chain, String type)
+            throws CertificateException {
+        verify(chain, type);
+    }
+
+    @Override
+    public final void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+            throws CertificateException {
+        verify(chain, type);
+    }
+
+    @Override
+    public final void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+            throws CertificateException {
+        verify(chain, type);
+    }
+
+    @Override
+    public final void checkClientTrusted(X509Certificate[] chain, String type)
+            throws CertificateException {
+        throw new CertificateException("this is for clients only");
+    }
+
+    @Override
+    public final void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+            throws CertificateException {
+        checkClientTrusted(chain, type);
+    }
+
+    @Override
+    public final void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+            throws CertificateException {
+        checkClientTrusted(chain, type);
+    }
+}

@@ -1,0 +1,34 @@
+package dev.kaptan.service.concurrent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BlockingIoThreadsTest {
+
+    @ParameterizedTest
+    @CsvSource({"21.0.9, false", "23.0.2, false", "24, true", "25.0.3, true"})
+    void areVirtualWhereWaitingCostsNoProcessor(String java, boolean virtual) {
+        assertThat(BlockingIoThreads.virtualOn(Runtime.Version.parse(java))).isEqualTo(virtual);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void keepNoJvmFromEnding(boolean virtual) {
+        var thread = BlockingIoThreads.builder(virtual).name("one").unstarted(() -> {});
+        assertThat(thread.isDaemon()).isTrue();
+        assertThat(thread.isVirtual()).isEqualTo(virtual);
+    }
+
+    @Test
+    void eachTaskHasAThread() throws Exception {
+        try (var threads = BlockingIoThreads.perTask("task")) {
+            assertThat(threads.submit(() -> Thread.currentThread().getName()).get())
+                    .isEqualTo("task-0");
+            assertThat(threads.submit(() -> Thread.currentThread().getName()).get())
+                    .isEqualTo("task-1");
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package dev.kaptan.service.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.Callback;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+class SlowHeaderReaperTest {
+
+    private static final String WHOLE = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";
+
+    /** Fails at the first look: the next ones must come all the same. */
+    private static final class FailingConnector extends ServerConnector {
+
+        private final AtomicBoolean failed = new AtomicBoolean();
+
+        FailingConnector(Server server) {
+            super(server);
+        }
+
+        @Override
+        public Collection<EndPoint> getConnectedEndPoints() {
+            if (failed.compareAndSet(false, true)) {
+                throw new IllegalStateException("a connection that has just ended");
+            }
+            return super.getConnectedEndPoints();
+        }
+    }
+
+    private final Server server = new Server();
+    private final CountDownLatch released = new CountDownLatch(1);
+    private final Semaphore arrived = new Semaphore(0);
+    private ServerConnector connector;
+
+    @BeforeEach
+    void start() throws Exception {
+        connector = new FailingConnector(server);
+        connector.addBean(new SlowHeaderReaper(connector, Duration.ofSeconds(1)));
+        server.addConnector(connector);
+        server.setHandler(
+                new Handler.Abstract() {
+                    @Override
+                    public boolean handle(Request request, Response response, Callback callback)
+                            throws Exception {
+                        if (request.getHttpURI().getPath().equals("/late")) {
+                            arrived.release();
+                            released.await();
+                        }
+                        response.write(true, ByteBuffer.wrap(new byte[] {'!'}), callback);
+                        return true;
+                    }
+                });
+        server.start();
+        loadClasses();
+    }
+
+    /** The first request takes long on a busy machine, and may be cut for that. */
+    private void loadClasses() {
+        try (var first = send("GET / HTTP/1.0\r\n\r\n")) {
+            first.getInputStream().readAllBytes();
+        } catch (IOException cut) {
+            // The next one finds the classes all the same.
+        }
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        released.countDown();
+        server.stop();
+    }
+
+    private Socket send(String text) throws IOException {
+        var socket = new Socket(InetAddress.getLoopbackAddress(), connector.getLocalPort());
+        socket.setSoTimeout(60_000);
+        write(socket, text);
+        return socket;
+    }
+
+    private static void write(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(US_ASCII));
+    }
+
+    private static void readAnswer(Socket socket) throws IOException {
+        int read = socket.getInputStream().read();
+        while (read != '!') {
+            assertThat(read).isNotNegative();
+            read = socket.getInputStream().read();
+        }
+    }
+
+    private static void awaitEnd(Socket socket) {
+        try {
+            assertThat(socket.getInputStream().read()).isNegative();
+        } catch (IOException reset) {
+            assertThat(reset).isNotInstanceOf(java.net.SocketTimeoutException.class);
+        }
+    }
+
+    @Test
+    void clientsThatNeverFinishTheirHeadersAreCut() throws Exception {
+        try (var silent = send("");
+                var slow = send("GET / HTTP/1.1\r\nHo");
+                var second = send(WHOLE)) {
+            readAnswer(second);
+            write(second, "GET / HTTP/1.1\r\n");
+            awaitEnd(silent);
+            awaitEnd(slow);
+            awaitEnd(second);
+        }
+    }
+
+    /** WebSockets and long answers, however many, are no reason to send new clients away. */
+    @Test
+    void busyConnectionsTakeNoRoomFromNewOnes() throws Exception {
+        var small = new ServerConnector(server);
+        small.addBean(new SlowHeaderReaper(small, Duration.ofMinutes(5), 8));
+        server.addConnector(small);
+        small.start();
+        var busy = new ArrayList<Socket>();
+        try {
+            for (int i = 0; i < 20; i++) {
+                var socket = new Socket(InetAddress.getLoopbackAddress(), small.getLocalPort());
+                busy.add(socket);
+                socket.setSoTimeout(60_000);
+                write(socket, "GET /late HTTP/1.1\r\nHost: a\r\n\r\n");
+                assertThat(arrived.tryAcquire(60, TimeUnit.SECONDS)).isTrue();
+            }
+            released.countDown();
+            for (var socket : busy) {
+                readAnswer(socket);
+            }
+        } finally {
+            for (var socket : busy) {
+                socket.close();
+            }
+            small.stop();
+        }
+    }
+
+    /** Ones that come later are cut first, so that time passes without a clock. */
+    @Test
+    void requestsThatAreThereTakeAsLongAsTheyLike() throws Exception {
+        try (var idle = send(WHOLE);
+                var late = send("GET /late HTTP/1.1\r\nHost: a\r\n\r\n");
+                var upload = send("POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\n1")) {
+            readAnswer(idle);
+            for (int i = 0; i < 2; i++) {
+                try (var silent = send("")) {
+                    awaitEnd(silent);
+                }
+            }
+            write(idle, WHOLE);
+            readAnswer(idle);
+            released.countDown();
+            readAnswer(late);
+            readAnswer(upload);
+        }
+    }
+}

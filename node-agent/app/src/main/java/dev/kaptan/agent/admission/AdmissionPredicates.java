@@ -1,0 +1,125 @@
+package dev.kaptan.agent.admission;
+
+import dev.kaptan.agent.admission.PredicateFailure.InsufficientResource;
+import dev.kaptan.agent.admission.PredicateFailure.NodeMismatch;
+import dev.kaptan.agent.admission.PredicateFailure.UnsupportedPod;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodRequests;
+import dev.kaptan.agent.spec.ResourceAmounts;
+import dev.kaptan.client.placement.NodeSelectors;
+import dev.kaptan.client.placement.Tolerations;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Finds what keeps a Pod from running on its node. Pure; the order and the words are those of the
+ * kubelet's {@code predicateAdmitHandler} in 1.36.
+ */
+final class AdmissionPredicates {
+    static final String PODS = "pods";
+
+    private final Pod pod;
+    private final Node node;
+    private final Collection<AdmittedPod> others;
+
+    private AdmissionPredicates(Pod pod, Node node, Collection<AdmittedPod> others) {
+        this.pod = pod;
+        this.node = node;
+        this.others = others;
+    }
+
+    /** The first one is what users are told; empty for a Pod that may run. */
+    static List<PredicateFailure> of(Pod pod, Node node, Collection<AdmittedPod> others) {
+        return new AdmissionPredicates(pod, node, others).find();
+    }
+
+    private List<PredicateFailure> find() {
+        var unsupported = unsupported();
+        if (unsupported != null) {
+            return List.of(unsupported);
+        }
+        var found = new ArrayList<PredicateFailure>(shortages());
+        if (!NodeSelectors.match(pod.getSpec(), node)) {
+            found.add(
+                    new NodeMismatch(
+                            "NodeAffinity", "node(s) didn't match Pod's node affinity/selector"));
+        }
+        if (portIsTaken()) {
+            found.add(
+                    new NodeMismatch(
+                            "NodePorts",
+                            "node(s) didn't have free ports for the requested pod ports"));
+        }
+        if (!PodAccessors.isStatic(pod) && mustLeave()) {
+            found.add(
+                    new NodeMismatch(
+                            "TaintToleration", "node(s) had taints that the pod didn't tolerate"));
+        }
+        return found;
+    }
+
+    private @Nullable PredicateFailure unsupported() {
+        var labels = pod.getMetadata().getLabels();
+        var label = labels == null ? null : labels.get("kubernetes.io/os");
+        if (label != null && !label.equals("linux")) {
+            return new UnsupportedPod(
+                    "PodOSSelectorNodeLabelDoesNotMatch",
+                    "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label");
+        }
+        var os = pod.getSpec().getOs();
+        if (os != null && !"linux".equals(os.getName())) {
+            return new UnsupportedPod(
+                    "PodOSNotSupported",
+                    "Failed to admit pod as the OS field doesn't match node OS");
+        }
+        var security = pod.getSpec().getSecurityContext();
+        return security != null && "Strict".equals(security.getSupplementalGroupsPolicy())
+                ? new UnsupportedPod(
+                        "SupplementalGroupsPolicyNotSupported",
+                        "SupplementalGroupsPolicy=Strict is not supported in this node")
+                : null;
+    }
+
+    private List<InsufficientResource> shortages() {
+        var capacity = ResourceAmounts.of(node.getStatus().getAllocatable());
+        var wants = PodRequests.of(pod);
+        var names = new ArrayList<>(List.of(PODS, "cpu", "memory", "ephemeral-storage"));
+        names.addAll(new TreeSet<>(wants.others().keySet()));
+        var found = new ArrayList<InsufficientResource>();
+        for (var name : names) {
+            long wanted = name.equals(PODS) ? 1 : wants.of(name);
+            long used = others.stream().mapToLong(other -> other.amount(name)).sum();
+            // Those that the node does not have are resources of the whole cluster, as upstream.
+            boolean foreign = ResourceAmounts.isExtended(name) && !capacity.others().containsKey(name);
+            if (wanted > 0 && !foreign && wanted > capacity.of(name) - used) {
+                found.add(new InsufficientResource(name, wanted, used, capacity.of(name)));
+            }
+        }
+        return found;
+    }
+
+    private boolean portIsTaken() {
+        var wanted = HostPort.of(pod);
+        return !wanted.isEmpty()
+                && others.stream()
+                        .flatMap(other -> HostPort.of(other.pod()).stream())
+                        .anyMatch(taken -> wanted.stream().anyMatch(taken::conflictsWith));
+    }
+
+    /** The kubelet minds only taints that would have the Pod leave again. */
+    private boolean mustLeave() {
+        return node.getSpec() != null
+                && node.getSpec().getTaints().stream()
+                        .filter(taint -> "NoExecute".equals(taint.getEffect()))
+                        .anyMatch(
+                                taint -> !Tolerations.cover(pod.getSpec().getTolerations(), taint));
+    }
+}

@@ -1,0 +1,41 @@
+package dev.kaptan.agent.api;
+
+import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.client.connect.PathSegments;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.jspecify.annotations.Nullable;
+
+/** Reads what Pods refer to from the API, each time anew. */
+public final class ApiConfigSource implements ConfigSource {
+    private final KubernetesClient client;
+
+    public ApiConfigSource(KubernetesClient client) {
+        this.client = client;
+    }
+
+    @Override
+    public @Nullable ConfigMap configMap(String namespace, String name) {
+        return canExist(namespace, name)
+                ? client.configMaps().inNamespace(namespace).withName(name).get()
+                : null;
+    }
+
+    @Override
+    public @Nullable Secret secret(String namespace, String name) {
+        return canExist(namespace, name)
+                ? client.secrets().inNamespace(namespace).withName(name).get()
+                : null;
+    }
+
+    /** An invalid name is a missing object, so that an optional reference does not stop its Pod. */
+    private static boolean canExist(@Nullable String namespace, @Nullable String name) {
+        return namespace != null
+                && name != null
+                && PathSegments.isLiteral(namespace)
+                && PathSegments.isLiteral(name);
+    }
+}

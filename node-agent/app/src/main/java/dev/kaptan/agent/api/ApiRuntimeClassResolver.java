@@ -1,0 +1,32 @@
+package dev.kaptan.agent.api;
+
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.reference.RuntimeClassResolver;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+/**
+ * Reads RuntimeClassResolver from the API, each time anew: few Pods name one.
+ */
+public final class ApiRuntimeClassResolver implements RuntimeClassResolver {
+    private final KubernetesClient client;
+
+    public ApiRuntimeClassResolver(KubernetesClient client) {
+        this.client = client;
+    }
+
+    @Override
+    public String handler(String name) {
+        try {
+            var found = client.runtimeClasses().withName(name).get();
+            if (found == null) {
+                throw PodConfigException.notFound("runtimeclass.node.k8s.io", name);
+            }
+            return found.getHandler();
+        } catch (KubernetesClientException e) {
+            throw PodConfigException.of(
+                    "failed to lookup RuntimeClass %s: %s".formatted(name, e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.kaptan.agent.api;
+
+import dev.kaptan.agent.device.DeviceApi;
+
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/** The devices of one node in the API, read anew each time. */
+public final class DeviceApiClient implements DeviceApi {
+    private final KubernetesClient client;
+    private final String nodeName;
+
+    public DeviceApiClient(KubernetesClient client, String nodeName) {
+        this.client = client;
+        this.nodeName = nodeName;
+    }
+
+    @Override
+    public @Nullable ResourceClaim claim(String namespace, String name) {
+        return client.resources(ResourceClaim.class).inNamespace(namespace).withName(name).get();
+    }
+
+    @Override
+    public List<ResourceSlice> slices() {
+        return client.resources(ResourceSlice.class)
+                .withField("spec.nodeName", nodeName)
+                .list()
+                .getItems();
+    }
+
+    @Override
+    public void delete(ResourceSlice slice) {
+        var deleted = client.resource(slice).delete();
+    }
+}

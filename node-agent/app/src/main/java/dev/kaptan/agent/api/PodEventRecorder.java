@@ -1,0 +1,49 @@
+package dev.kaptan.agent.api;
+
+import dev.kaptan.agent.worker.PodEvents;
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.event.EventType;
+import dev.kaptan.client.meta.ObjectReferences;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+/** Records events of Pods; those of a container name it in {@code involvedObject.fieldPath}. */
+public final class PodEventRecorder implements PodEvents {
+    private final EventRecorder recorder;
+
+    public PodEventRecorder(EventRecorder recorder) {
+        this.recorder = recorder;
+    }
+
+    @Override
+    public void normal(Pod pod, @Nullable String container, String reason, String message) {
+        record(pod, container, EventType.NORMAL, reason, message);
+    }
+
+    /** What fails because the agent stops is no fault of the Pod, and the next agent does it. */
+    @Override
+    public void warning(Pod pod, @Nullable String container, String reason, String message) {
+        if (Thread.currentThread().isInterrupted()) {
+            return;
+        }
+        record(pod, container, EventType.WARNING, reason, message);
+    }
+
+    private void record(
+            Pod pod, @Nullable String container, EventType type, String reason, String message) {
+        var reference = ObjectReferences.to(pod);
+        if (container != null) {
+            reference.setFieldPath(fieldPath(pod, container));
+        }
+        recorder.record(reference, type, reason, message);
+    }
+
+    private static String fieldPath(Pod pod, String container) {
+        boolean init =
+                pod.getSpec().getInitContainers().stream()
+                        .anyMatch(c -> c.getName().equals(container));
+        return "spec.%s{%s}".formatted(init ? "initContainers" : "containers", container);
+    }
+}

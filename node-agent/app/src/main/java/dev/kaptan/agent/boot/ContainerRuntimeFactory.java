@@ -1,0 +1,78 @@
+package dev.kaptan.agent.boot;
+
+import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.agent.simulated.SimulatedContainerScript;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.RuntimeInfo;
+import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.runtime.cri.CriRuntime;
+import dev.kaptan.runtime.cri.CriSettings;
+import dev.kaptan.runtime.cri.network.CniSettings;
+import dev.kaptan.runtime.docker.DockerRuntime;
+import dev.kaptan.runtime.docker.DockerSettings;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.time.Clock;
+
+/** Connects with the container engine that the properties name. */
+final class ContainerRuntimeFactory {
+
+    /** Large, so that what is made for a cluster of servers finds room. */
+    private static final RuntimeInfo SIMULATED =
+            InMemoryContainerRuntime.described("simulated", 32, 256L << 30);
+
+    private ContainerRuntimeFactory() {}
+
+    static ContainerRuntime of(AgentProperties properties) {
+        if (properties.simulated()) {
+            return new InMemoryContainerRuntime(
+                    Clock.systemUTC(), new SimulatedContainerScript(), SIMULATED);
+        }
+        var logs =
+                new LogRotation(
+                        properties.containerLogMaxSize(), properties.containerLogMaxFiles());
+        var engine = properties.engineDir();
+        if (engine != null) {
+            return CriRuntime.connect(embedded(properties, engine).with(logs));
+        }
+        var socket = properties.criSocket();
+        if (socket != null) {
+            return CriRuntime.connect(foreign(properties, socket).with(logs));
+        }
+        return DockerRuntime.of(
+                DockerSettings.of(
+                                properties.nodeName(),
+                                properties.dockerHost(),
+                                properties.network(),
+                                properties.clusterCidr())
+                        .with(logs));
+    }
+
+    private static CriSettings embedded(AgentProperties properties, Path engine) {
+        return EmbeddedEngine.client(
+                engine,
+                properties.nodeName(),
+                logs(properties),
+                Cidr.parse(properties.clusterCidr()));
+    }
+
+    private static CriSettings foreign(AgentProperties properties, Path socket) {
+        return CriSettings.of(
+                properties.nodeName(), socket, null, logs(properties), new CniSettings.EngineManaged());
+    }
+
+    private static Path logs(AgentProperties properties) {
+        return properties.dataDir().resolve("logs");
+    }
+
+    /** What an engine of Kaptan's own waits for. */
+    static @Nullable String news(AgentProperties properties) {
+        var engine = properties.engineDir();
+        return engine == null ? null : EmbeddedEngine.waitsFor(engine);
+    }
+}

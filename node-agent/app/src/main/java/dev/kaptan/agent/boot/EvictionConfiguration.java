@@ -1,0 +1,146 @@
+package dev.kaptan.agent.boot;
+
+import dev.kaptan.agent.api.NodePodSource;
+import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.agent.boot.config.EvictionProperties;
+import dev.kaptan.agent.boot.config.ShutdownProperties;
+import dev.kaptan.agent.eviction.ContainerThreadCounter;
+import dev.kaptan.agent.eviction.EvictionManager;
+import dev.kaptan.agent.eviction.ImageGcManager;
+import dev.kaptan.agent.eviction.PendingEvictions;
+import dev.kaptan.agent.eviction.PodUsageCollector;
+import dev.kaptan.agent.eviction.SignalObserver;
+import dev.kaptan.agent.eviction.StorageLimitEnforcer;
+import dev.kaptan.agent.image.ImageGarbageCollector;
+import dev.kaptan.agent.image.PulledImages;
+import dev.kaptan.agent.plan.PodEviction;
+import dev.kaptan.agent.shutdown.NodeShutdownManager;
+import dev.kaptan.agent.volume.ImageVolumeStore;
+import dev.kaptan.agent.volume.VolumeManager;
+import dev.kaptan.agent.worker.NodeEvictionState;
+import dev.kaptan.agent.worker.PodEvents;
+import dev.kaptan.agent.worker.PodWorkers;
+import dev.kaptan.agent.worker.RuntimePodCache;
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.runtime.ContainerRuntime;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+import java.nio.file.Path;
+import java.time.InstantSource;
+
+/** Composes what keeps room on the node. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties({EvictionProperties.class, ShutdownProperties.class})
+class EvictionConfiguration {
+
+    @Bean
+    PulledImages pulledImages(AgentProperties properties) {
+        return new PulledImages(properties.dataDir().resolve("pulled-images"));
+    }
+
+    @Bean
+    PendingEvictions evictions(ObjectProvider<PodWorkers> workers, PodEvents events) {
+        return new PendingEvictions(uid -> workers.getObject().wake(uid), events);
+    }
+
+    @Bean
+    ImageGcManager imageRoom(
+            ContainerRuntime runtime,
+            PulledImages pulled,
+            ImageVolumeStore volumes,
+            SignalObserver rooms,
+            EvictionProperties properties,
+            InformerNodeSource node,
+            EventRecorder events,
+            InstantSource clock) {
+        return new ImageGcManager(
+                new ImageGarbageCollector(
+                        runtime, pulled, properties.imageMinimumGcAge(), volumes::inUse, clock),
+                rooms,
+                properties.imageGcHighThresholdPercent(),
+                properties.imageGcLowThresholdPercent(),
+                (reason, message) -> {
+                    var own = node.known();
+                    if (own != null) {
+                        events.warning(own, reason, message);
+                    }
+                });
+    }
+
+    @Bean
+    SignalObserver rooms(ContainerRuntime runtime, AgentProperties properties) {
+        return new SignalObserver(Path.of("/proc"), properties.dataDir(), runtime::imageDirectory);
+    }
+
+    @Bean
+    PodUsageCollector podUsages(ContainerRuntime runtime, RuntimePodCache view, VolumeManager volumes) {
+        return new PodUsageCollector(
+                runtime,
+                view::of,
+                volumes::emptyDirUsage,
+                volumes::emptyDirFiles,
+                new ContainerThreadCounter(Path.of("/proc")));
+    }
+
+    @Bean
+    StorageLimitEnforcer storageLimits(
+            PodUsageCollector usages, NodePodSource pods, PendingEvictions evictions, InstantSource clock) {
+        return new StorageLimitEnforcer(usages, pods::all, evictions, clock);
+    }
+
+    @Bean
+    EvictionManager pressureLoop(
+            EvictionProperties properties,
+            SignalObserver rooms,
+            PodUsageCollector usages,
+            NodePodSource pods,
+            PendingEvictions evictions,
+            ImageGcManager images,
+            InstantSource clock) {
+        return new EvictionManager(
+                properties.pressure(), rooms, usages, pods::all, evictions, images, clock);
+    }
+
+    @Bean
+    NodeShutdownManager nodeShutdown(
+            ShutdownProperties properties,
+            NodePodSource pods,
+            RuntimePodCache view,
+            PendingEvictions evictions,
+            InstantSource clock) {
+        return new NodeShutdownManager(
+                properties.periods(),
+                properties.machine(),
+                pods::all,
+                view::of,
+                evictions::add,
+                clock);
+    }
+
+    @Bean
+    NodeEvictionState nodeRoom(PendingEvictions evictions, EvictionManager pressure) {
+        return new NodeEvictionState() {
+            @Override
+            public @Nullable PodEviction eviction(String uid) {
+                return evictions.of(uid);
+            }
+
+            @Override
+            public @Nullable String refusal(Pod pod) {
+                return pressure.refusal(pod);
+            }
+
+            @Override
+            public void forget(String uid) {
+                evictions.forget(uid);
+            }
+        };
+    }
+}

@@ -1,0 +1,108 @@
+package dev.kaptan.agent.boot.metrics;
+
+import io.fabric8.kubernetes.client.Config;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * How long the node's certificates last, and how often they could not be renewed, under upstream's
+ * names. Whoever starts the agent renews them, and starts it again with new ones.
+ */
+public final class CertificateMetrics implements MeterBinder {
+
+    private final Config client;
+    private final Path serving;
+    private final InstantSource clock;
+    private final AtomicLong clientErrors = new AtomicLong();
+    private final AtomicLong servingErrors = new AtomicLong();
+
+    /**
+     * @param client how the agent reaches the API server
+     * @param serving PEM file of the certificate that it shows to others
+     */
+    public CertificateMetrics(Config client, Path serving, InstantSource clock) {
+        this.client = client;
+        this.serving = serving;
+        this.clock = clock;
+    }
+
+    public void clientNotRenewed() {
+        clientErrors.incrementAndGet();
+    }
+
+    public void servingNotRenewed() {
+        servingErrors.incrementAndGet();
+    }
+
+    /** Upstream's counters have no {@code _total}, which Prometheus' library gives to all. */
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Gauge.builder(
+                        "kubelet.certificate.manager.client.expiration.renew.errors",
+                        clientErrors::get)
+                .description("Counter of certificate renewal errors")
+                .register(registry);
+        Gauge.builder("kubelet.server.expiration.renew.errors", servingErrors::get)
+                .description("Counter of certificate renewal errors")
+                .register(registry);
+        timeLeft(registry, "client", end(clientCertificate()));
+        timeLeft(registry, "server", end(read(serving)));
+    }
+
+    private void timeLeft(MeterRegistry registry, String whose, @Nullable Instant end) {
+        Gauge.builder(
+                        "kubelet.certificate.manager." + whose + ".ttl.seconds",
+                        () ->
+                                end == null
+                                        ? Double.POSITIVE_INFINITY
+                                        : Duration.between(clock.instant(), end).toSeconds())
+                .description("Seconds until the certificate ends; infinite without one")
+                .register(registry);
+    }
+
+    private byte @Nullable [] clientCertificate() {
+        var data = client.getClientCertData();
+        if (data != null) {
+            return Base64.getMimeDecoder().decode(data);
+        }
+        var file = client.getClientCertFile();
+        return file == null ? null : read(Path.of(file));
+    }
+
+    private static byte @Nullable [] read(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    private static @Nullable Instant end(byte @Nullable [] pem) {
+        try {
+            return pem != null
+                            && CertificateFactory.getInstance("X.509")
+                                            .generateCertificate(new ByteArrayInputStream(pem))
+                                    instanceof X509Certificate certificate
+                    ? certificate.getNotAfter().toInstant()
+                    : null;
+        } catch (CertificateException e) {
+            return null;
+        }
+    }
+}

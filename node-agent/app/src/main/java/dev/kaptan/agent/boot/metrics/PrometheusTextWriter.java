@@ -1,0 +1,52 @@
+package dev.kaptan.agent.boot.metrics;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+
+/** Writes Prometheus' text format, with the times of the samples. */
+final class PrometheusTextWriter {
+
+    private final StringBuilder text = new StringBuilder();
+
+    /** Begins a metric; its samples follow. */
+    void head(String name, String type) {
+        text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
+    }
+
+    /**
+     * @param labels in braces, or empty
+     * @param at null for the time of the scrape
+     */
+    void sample(String name, String labels, double value, @Nullable Instant at) {
+        text.append(name).append(labels).append(' ').append(value);
+        if (at != null) {
+            text.append(' ').append(at.toEpochMilli());
+        }
+        text.append('\n');
+    }
+
+    /**
+     * Labels in braces.
+     *
+     * @param pairs name, value, name, value...
+     */
+    static String labels(String... pairs) {
+        var labels = new StringBuilder("{");
+        for (int i = 0; i < pairs.length; i += 2) {
+            labels.append(i == 0 ? "" : ",").append(pairs[i]).append("=\"");
+            labels.append(escaped(pairs[i + 1])).append('"');
+        }
+        return labels.append('}').toString();
+    }
+
+    /** Containers may name their network's interfaces as they like. */
+    private static String escaped(String value) {
+        return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+    }
+
+    @Override
+    public String toString() {
+        return text.toString();
+    }
+}

@@ -1,0 +1,264 @@
+package dev.kaptan.agent.boot.network;
+
+import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.agent.boot.config.ServiceProxyProperties;
+import dev.kaptan.agent.host.EngineHostAccess;
+import dev.kaptan.agent.host.HostRulesCleaner;
+import dev.kaptan.agent.worker.PodNetworkRules;
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.network.dns.NodeDns;
+import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.gateway.GatewayProxy;
+import dev.kaptan.network.http.NetworkPolicyCheck;
+import dev.kaptan.network.http.TlsSecretCache;
+import dev.kaptan.network.ingress.IngressProxy;
+import dev.kaptan.network.policy.NetworkPolicyRuleSource;
+import dev.kaptan.network.proxy.NetlinkConntrack;
+import dev.kaptan.network.proxy.PodHostPort;
+import dev.kaptan.network.proxy.ProxySettings;
+import dev.kaptan.network.proxy.ProxySettings.HostDns;
+import dev.kaptan.network.proxy.RuleSource;
+import dev.kaptan.network.proxy.ScriptConntrack;
+import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.network.proxy.TableProbe;
+import dev.kaptan.network.route.PodRouteController;
+import dev.kaptan.runtime.ContainerRuntime;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What a host does for the network of its Pods: Services, NetworkPolicyRuleSource, Ingresses and names.
+ */
+public final class HostNetworkServices implements PodNetworkRules, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostNetworkServices.class);
+
+    private final ServiceProxy proxy;
+    private final @Nullable NetworkPolicyRuleSource policies;
+    private final NetworkRulesGate enforcement;
+    private final String dnsAddress;
+
+    /** In the order in which they end. */
+    private final List<AutoCloseable> parts;
+
+    private HostNetworkServices(
+            ServiceProxy proxy,
+            @Nullable NetworkPolicyRuleSource policies,
+            NetworkRulesGate enforcement,
+            String dnsAddress,
+            List<AutoCloseable> parts) {
+        this.proxy = proxy;
+        this.policies = policies;
+        this.enforcement = enforcement;
+        this.dnsAddress = dnsAddress;
+        this.parts = parts;
+    }
+
+    static HostNetworkServices start(
+            SharedInformers informers,
+            ControllerFactory controllers,
+            ContainerRuntime runtime,
+            ServiceProxyProperties properties,
+            AgentProperties agent,
+            EventRecorder events,
+            InstantSource clock)
+            throws IOException {
+        var dns = NodeDns.start(informers, agent.clusterDomain(), Path.of("/etc/resolv.conf"));
+        var nodes = properties.nodes().isEmpty() ? Set.of(agent.nodeName()) : properties.nodes();
+        var settings =
+                new ProxySettings(
+                        properties.table(),
+                        agent.clusterCidr(),
+                        properties.serviceCidr(),
+                        properties.loadBalancerCidr(),
+                        nodes,
+                        new HostDns(properties.dnsAddress(), dns.port()),
+                        properties.allowExternalTraffic() || properties.otherMachines());
+        dns.listenAt(settings.bridgeAddress());
+        var engine =
+                HostRulesCleaner.isRoot() && !properties.inContainer()
+                        ? null
+                        : new EngineHostAccess(
+                                runtime,
+                                properties.table(),
+                                agent.dataDir().resolve("host"),
+                                agent.toolsDir());
+        var host = engine == null ? HostRulesCleaner.localHost(agent.toolsDir()) : engine;
+        var node = informers.of(WatchedResource.of(Node.class, "metadata.name=" + agent.nodeName()));
+        var kubeconfig = properties.kubeconfig();
+        var view = kubeconfig == null ? null : new ClusterWideInformers(kubeconfig, events.skips());
+        var policies =
+                view == null
+                        ? null
+                        : new NetworkPolicyRuleSource(
+                                informers, view::informers, settings, events::warning, clock);
+        if (policies == null) {
+            LOG.info(
+                    "NetworkPolicies are not enforced:"
+                            + " kaptan.agent.service-proxy.kubeconfig is not set");
+        }
+        var proxy =
+                ServiceProxy.on(
+                        host,
+                        engine == null ? new NetlinkConntrack() : new ScriptConntrack(engine),
+                        settings,
+                        informers,
+                        controllers,
+                        policies == null ? RuleSource.NONE : policies,
+                        () -> zone(node),
+                        new WarningEvents(events::warning, clock));
+        proxy.start();
+        var routes =
+                view == null || !properties.otherMachines()
+                        ? null
+                        : new PodRouteController(
+                                host,
+                                properties.table(),
+                                agent.clusterCidr(),
+                                nodes,
+                                view.informers(),
+                                controllers,
+                                events);
+        if (routes != null) {
+            routes.start();
+        }
+        var probe = TableProbe.open(properties.table());
+        probe.start(
+                proxy::hasWritten,
+                () -> {
+                    proxy.restore();
+                    if (routes != null) {
+                        routes.restore();
+                    }
+                });
+        NetworkPolicyCheck guard = policies == null ? (client, server, port) -> true : policies::lets;
+        var secrets =
+                view == null || !properties.readsSecrets()
+                        ? null
+                        : new TlsSecretCache(view::informers);
+        var ingresses = new IngressProxy(informers, secrets, controllers, events, proxy, guard);
+        ingresses.start();
+        var gateways =
+                view == null
+                        ? null
+                        : new GatewayProxy(
+                                informers,
+                                view::informers,
+                                secrets,
+                                controllers,
+                                events,
+                                proxy,
+                                guard);
+        if (gateways != null) {
+            gateways.start();
+        }
+        AutoCloseable rules =
+                engine != null && properties.inContainer()
+                        ? () -> removeRules(engine, properties, agent)
+                        : null;
+        var parts =
+                Stream.of(probe, gateways, ingresses, routes, proxy, view, dns, rules, engine)
+                        .filter(Objects::nonNull);
+        var enforcement =
+                new NetworkRulesGate(
+                        proxy,
+                        policies,
+                        policies == null ? null : informers.of(NetworkPolicy.class),
+                        agent.toolsDir());
+        return new HostNetworkServices(
+                proxy, policies, enforcement, properties.dnsAddress(), List.copyOf(parts.toList()));
+    }
+
+    /** What ends next must end also where the host refuses. */
+    private static void removeRules(
+            EngineHostAccess host, ServiceProxyProperties properties, AgentProperties agent)
+            throws InterruptedException {
+        var networks =
+                Stream.of(properties.serviceCidr(), properties.loadBalancerCidr())
+                        .filter(Objects::nonNull)
+                        .toList();
+        try {
+            HostRulesCleaner.remove(host, properties.table(), agent.clusterCidr().toString(), networks);
+        } catch (IOException e) {
+            LOG.warn("rules of Services may be left on this host: {}", e.getMessage());
+        }
+    }
+
+    private static String zone(Informer<Node> nodes) {
+        return nodes.store().list().stream()
+                .map(node -> node.getMetadata().getLabels())
+                .filter(Objects::nonNull)
+                .map(labels -> labels.getOrDefault("topology.kubernetes.io/zone", ""))
+                .findFirst()
+                .orElse("");
+    }
+
+    public void hostPorts(String podUid, List<PodHostPort> ports) {
+        proxy.hostPorts(podUid, ports);
+    }
+
+    /** None where no packet would reach them: Pods then ask the host's own servers. */
+    public List<String> dnsServers() {
+        return proxy.works() ? List.of(dnsAddress) : List.of();
+    }
+
+    /**
+     * Why Services and NetworkPolicyRuleSource do not work on this host; null if they do.
+     */
+    public @Nullable String rulesFailure() {
+        return enforcement.failure();
+    }
+
+    /** An isolated Pod waits for the rules later, in {@link #enforcePolicies}. */
+    @Override
+    public void admit(Pod pod, String address) {
+        try {
+            proxy.prepareBridge();
+            if (policies != null
+                    && policies.starts(pod, address)
+                    && !enforcement.isolates(pod)
+                    && !proxy.settle()) {
+                LOG.warn(
+                        "pod {} starts before the NetworkPolicies of its peers allow it",
+                        pod.getMetadata().getName());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public @Nullable String enforcePolicies(Pod pod, String address) {
+        try {
+            return enforcement.enforce(pod, address);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "the agent is stopping";
+        }
+    }
+
+    @Override
+    public void close() throws Exception {
+        for (var part : parts) {
+            part.close();
+        }
+    }
+}

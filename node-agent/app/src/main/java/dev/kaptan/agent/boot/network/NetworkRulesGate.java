@@ -1,0 +1,84 @@
+package dev.kaptan.agent.boot.network;
+
+import dev.kaptan.agent.node.NetworkRulesCondition;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.network.policy.NetworkPolicyRuleSource;
+import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.runtime.embedded.NetworkTools;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Reports whether the host's packet rules are installed, and holds back Pods that depend on them.
+ *
+ * @param policies null if this host is not configured to enforce any
+ * @param cache of the policies; null likewise
+ * @param tools the directory of the {@link NetworkTools}; null for none
+ */
+record NetworkRulesGate(
+        ServiceProxy proxy,
+        @Nullable NetworkPolicyRuleSource policies,
+        @Nullable Informer<NetworkPolicy> cache,
+        @Nullable Path tools) {
+
+    /** Why the rules are not installed; null if they are. Waits a while for the first attempt. */
+    @Nullable String failure() {
+        if (proxy.failure() == null && proxy.works()) {
+            return null;
+        }
+        var reason = proxy.failure();
+        if (reason == null) {
+            return NetworkRulesCondition.PENDING;
+        }
+        var fetch = tools == null ? null : new NetworkTools(tools).failure();
+        return fetch == null ? reason : reason + "; " + fetch;
+    }
+
+    /** Whether a policy selects the Pod, or may do so because the policies are not known yet. */
+    boolean isolates(Pod pod) {
+        if (cache == null || PodAccessors.hostNetwork(pod)) {
+            return false;
+        }
+        if (!cache.synced()) {
+            return !PodAccessors.isStatic(pod); // static Pods start without an API server
+        }
+        var labels =
+                Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.<String, String>of());
+        return cache.store().list().stream()
+                .filter(policy ->
+                        policy.getMetadata()
+                                .getNamespace()
+                                .equals(pod.getMetadata().getNamespace()))
+                .anyMatch(policy -> selects(policy, labels));
+    }
+
+    private static boolean selects(NetworkPolicy policy, Map<String, String> labels) {
+        var selector = policy.getSpec() == null ? null : policy.getSpec().getPodSelector();
+        try {
+            return selector == null || LabelSelectors.matches(selector, labels);
+        } catch (IllegalArgumentException invalid) {
+            return false; // such a policy has no rules either
+        }
+    }
+
+    /** Writes the rules for an isolated Pod; returns why they are not in place, or null. */
+    @Nullable String enforce(Pod pod, String address) throws InterruptedException {
+        if (policies == null || !isolates(pod)) {
+            return null;
+        }
+        policies.starts(pod, address);
+        if (proxy.settle() || !isolates(pod)) {
+            return null;
+        }
+        return Objects.requireNonNullElse(failure(), NetworkRulesCondition.PENDING);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.kaptan.agent.boot.network;
+
+import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.agent.boot.config.ServiceProxyProperties;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.runtime.ContainerRuntime;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+import java.io.IOException;
+import java.time.InstantSource;
+
+/** Composes the host's service proxy, its policies and its DNS server. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnBooleanProperty("kaptan.agent.service-proxy.enabled")
+@EnableConfigurationProperties(ServiceProxyProperties.class)
+public class ServiceProxyConfiguration {
+
+    @Bean(destroyMethod = "close")
+    HostNetworkServices hostServices(
+            SharedInformers informers,
+            ControllerFactory controllers,
+            ContainerRuntime runtime,
+            ServiceProxyProperties properties,
+            AgentProperties agent,
+            EventRecorder events,
+            InstantSource clock,
+            ObjectProvider<SharedHost> host)
+            throws IOException {
+        var services =
+                HostNetworkServices.start(
+                        informers, controllers, runtime, properties, agent, events, clock);
+        host.ifAvailable(shared -> shared.serve(services));
+        return services;
+    }
+}

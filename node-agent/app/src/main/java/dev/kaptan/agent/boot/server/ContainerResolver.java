@@ -1,0 +1,140 @@
+package dev.kaptan.agent.boot.server;
+
+import dev.kaptan.agent.api.NodePodSource;
+import dev.kaptan.agent.plan.ObservedPod;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.worker.RuntimePodCache;
+import dev.kaptan.runtime.Container;
+
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+
+import java.time.Duration;
+import java.util.List;
+
+/** Finds the container that a request means. */
+final class ContainerResolver {
+    private final NodePodSource pods;
+    private final RuntimePodCache view;
+    private final Duration patience;
+
+    /**
+     * @param patience how long a request waits, after a start, for the first word of API and
+     *     runtime: until then, what is missing may be there all the same
+     */
+    ContainerResolver(NodePodSource pods, RuntimePodCache view, Duration patience) {
+        this.pods = pods;
+        this.view = view;
+        this.patience = patience;
+    }
+
+    /** The Pod as the API has it, and the container as the runtime has it. */
+    record ResolvedContainer(PodContainer spec, Container container) {}
+
+    ResolvedContainer running(String namespace, String name, String container) {
+        var pod = pod(namespace, name);
+        var latest = view.of(pod.getMetadata().getUid()).latest(container);
+        if (latest == null || !ObservedPod.isRunning(latest)) {
+            throw NoSuchTargetException.notFound(
+                    "container not found (\"%s\")".formatted(container));
+        }
+        return new ResolvedContainer(spec(pod, container), latest);
+    }
+
+    /** The id of a Pod's running sandbox. */
+    String sandbox(String namespace, String name) {
+        var sandbox = view.of(pod(namespace, name).getMetadata().getUid()).latestSandbox();
+        if (sandbox == null || !sandbox.running()) {
+            throw NoSuchTargetException.notFound(
+                    "failed to find sandboxes for pod %s/%s".formatted(namespace, name));
+        }
+        return sandbox.id();
+    }
+
+    /**
+     * @param previous the run that the status shows as the last state: while a container waits for
+     *     its back-off, that is the run which has just ended
+     */
+    ResolvedContainer logged(String namespace, String name, String container, boolean previous) {
+        var pod = pod(namespace, name);
+        var spec = spec(pod, container);
+        var runs = view.of(pod.getMetadata().getUid()).runs(container);
+        if (previous) {
+            return new ResolvedContainer(spec, lastRun(pod, container, runs));
+        }
+        if (runs.isEmpty()) {
+            throw NoSuchTargetException.badRequest(
+                    "container \"%s\" in pod \"%s\" is waiting to start: %s"
+                            .formatted(container, name, waitingReason(pod, container)));
+        }
+        return new ResolvedContainer(spec, runs.getFirst());
+    }
+
+    private static Container lastRun(Pod pod, String container, List<Container> runs) {
+        var id =
+                PodAccessors.status(pod, container)
+                        .map(ContainerStatus::getLastState)
+                        .map(ContainerState::getTerminated)
+                        .map(ContainerStateTerminated::getContainerID)
+                        .orElse("");
+        return runs.stream()
+                .filter(run -> id.endsWith("://" + run.id()))
+                .findFirst()
+                .orElseThrow(() ->
+                        NoSuchTargetException.badRequest(
+                                "previous terminated container \"%s\" in pod \"%s\" not found"
+                                        .formatted(container, pod.getMetadata().getName())));
+    }
+
+    private Pod pod(String namespace, String name) {
+        awaitKnowledge();
+        var pod = pods.pod(namespace, name);
+        if (pod == null) {
+            throw NoSuchTargetException.notFound(
+                    "pod does not exist: %s/%s".formatted(namespace, name));
+        }
+        return pod;
+    }
+
+    private void awaitKnowledge() {
+        long end = System.nanoTime() + patience.toNanos();
+        try {
+            if (!pods.awaitSync(patience)
+                    || !view.awaitLook(Duration.ofNanos(end - System.nanoTime()))) {
+                throw NoSuchTargetException.unknown(
+                        "the node agent has just started and does not know its containers yet");
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw NoSuchTargetException.unknown("the node agent is stopping");
+        }
+    }
+
+    private static PodContainer spec(Pod pod, String container) {
+        var spec = PodContainer.named(pod, container);
+        if (spec == null) {
+            throw NoSuchTargetException.badRequest(
+                    "container %s is not valid for pod %s"
+                            .formatted(container, pod.getMetadata().getName()));
+        }
+        return spec;
+    }
+
+    private static String waitingReason(Pod pod, String container) {
+        var reason =
+                PodAccessors.status(pod, container)
+                        .map(ContainerStatus::getState)
+                        .map(ContainerState::getWaiting)
+                        .map(ContainerStateWaiting::getReason)
+                        .orElse("ContainerCreating");
+        return switch (reason) {
+            case "ErrImagePull" -> "image can't be pulled";
+            case "ImagePullBackOff" -> "trying and failing to pull image";
+            default -> reason;
+        };
+    }
+}

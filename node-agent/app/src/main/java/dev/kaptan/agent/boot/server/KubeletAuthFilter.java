@@ -1,0 +1,109 @@
+package dev.kaptan.agent.boot.server;
+
+import dev.kaptan.client.boot.DelegatedAuthorizer;
+import dev.kaptan.service.certificate.CertificateSubject;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Admits clients whose verified certificate has an allowed common name, and to metrics whoever has
+ * a bearer token with the right {@code get} on {@code nodes/metrics} or {@code nodes/stats}.
+ */
+final class KubeletAuthFilter extends HttpFilter {
+    private static final long serialVersionUID = 1L;
+
+    /** The parts of a Node that upstream asks for, by path. */
+    private static final Map<String, String> PARTS =
+            Map.of(
+                    "/metrics", "metrics",
+                    "/metrics/cadvisor", "metrics",
+                    "/metrics/resource", "metrics",
+                    "/stats/summary", "stats");
+
+    private static final String CERTIFICATES = "jakarta.servlet.request.X509Certificate";
+
+    private final String node;
+    private final transient Set<String> allowed;
+    private final transient DelegatedAuthorizer tokens;
+
+    KubeletAuthFilter(String node, Collection<String> allowed, DelegatedAuthorizer tokens) {
+        this.node = node;
+        this.allowed = Set.copyOf(allowed);
+        this.tokens = tokens;
+    }
+
+    @Override
+    protected void doFilter(
+            HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        var client = commonName(request);
+        if (request.getRequestURI().equals("/healthz") || isAllowed(client)) {
+            chain.doFilter(request, response);
+        } else if (client == null) {
+            int verdict = verdict(request);
+            switch (verdict) {
+                case HttpServletResponse.SC_OK -> chain.doFilter(request, response);
+                case HttpServletResponse.SC_FORBIDDEN -> answer(response, verdict, "Forbidden");
+                case HttpServletResponse.SC_UNAUTHORIZED ->
+                        answer(response, verdict, "Unauthorized");
+                default -> answer(response, verdict, "the API server does not answer");
+            }
+        } else {
+            answer(
+                    response,
+                    HttpServletResponse.SC_FORBIDDEN,
+                    "Forbidden (user=%s, verb=%s, resource=nodes, subresource(s)=[proxy])"
+                            .formatted(client, request.getMethod().toLowerCase(Locale.ROOT)));
+        }
+    }
+
+    /** Tokens read figures and do nothing else. */
+    private int verdict(HttpServletRequest request) {
+        var subresource = PARTS.get(request.getRequestURI());
+        if (subresource == null || !request.getMethod().equals("GET")) {
+            return HttpServletResponse.SC_UNAUTHORIZED;
+        }
+        return tokens.verdict(
+                request,
+                user ->
+                        user.withNewResourceAttributes()
+                                .withVerb("get")
+                                .withVersion("v1")
+                                .withResource("nodes")
+                                .withSubresource(subresource)
+                                .withName(node)
+                                .endResourceAttributes()
+                                .build());
+    }
+
+    private boolean isAllowed(@Nullable String client) {
+        return client != null && allowed.contains(client);
+    }
+
+    private static void answer(HttpServletResponse response, int code, String text)
+            throws IOException {
+        response.setStatus(code);
+        response.setContentType("text/plain");
+        response.getWriter().println(text);
+    }
+
+    private static @Nullable String commonName(HttpServletRequest request) {
+        return request.getAttribute(CERTIFICATES) instanceof X509Certificate[] chain
+                        && chain.length > 0
+                ? CertificateSubject.of(chain[0].getSubjectX500Principal()).user()
+                : null;
+    }
+}

@@ -1,0 +1,45 @@
+package dev.kaptan.agent.boot.server;
+
+import org.springframework.web.util.UriComponents;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Which ports a client asks for.
+ *
+ * @param ports empty where the client names them later, by SPDY
+ */
+record PortForwardRequest(String sandboxId, List<Integer> ports) {
+
+    static final String ATTRIBUTE = "kaptan.port-forward";
+
+    PortForwardRequest {
+        ports = List.copyOf(ports);
+    }
+
+    /** The kubelet's parameter is {@code port}; clients of the API server write {@code ports}. */
+    static List<Integer> ports(UriComponents uri) {
+        return Stream.of("port", "ports")
+                .flatMap(name -> uri.getQueryParams().getOrDefault(name, List.of()).stream())
+                .filter(Objects::nonNull)
+                .flatMap(ports -> Arrays.stream(ports.replace("%2C", ",").split(",")))
+                .map(PortForwardRequest::port)
+                .toList();
+    }
+
+    private static int port(String text) {
+        try {
+            int port = Integer.parseInt(text);
+            if (port > 0 && port <= 0xffff) {
+                return port;
+            }
+        } catch (NumberFormatException e) {
+            throw NoSuchTargetException.badRequest(
+                    "unable to parse \"%s\" as a port".formatted(text));
+        }
+        throw NoSuchTargetException.badRequest("port \"%s\" must be > 0".formatted(text));
+    }
+}

@@ -1,0 +1,145 @@
+package dev.kaptan.agent.boot.server;
+
+import dev.kaptan.agent.portforward.SpdyPortForwarder;
+import dev.kaptan.agent.remotecommand.SpdyExecHandler;
+import dev.kaptan.agent.remotecommand.SpdyProtocol;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.service.proxy.TunnelConnection;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.http.server.ServletServerHttpRequest;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.util.UriComponentsBuilder;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+
+/**
+ * Exec, attach and port-forward for clients that speak SPDY/3.1: most tools built on client-go, and
+ * kubectl before it took to WebSockets. As upstream's {@code httpstream.Handshake}, it agrees on
+ * the first protocol of the client's that it knows.
+ */
+@RestController
+final class SpdyEndpoint {
+
+    private static final String PROTOCOLS = "X-Stream-Protocol-Version";
+    private static final String ACCEPTED = "X-Accepted-Stream-Protocol-Versions";
+    private static final String SPDY = "SPDY/3.1";
+    private static final String ASKED = "Upgrade=" + SPDY;
+
+    private final ContainerResolver targets;
+    private final ContainerRuntime runtime;
+    private final ExecutorService threads;
+
+    SpdyEndpoint(ContainerResolver targets, ContainerRuntime runtime, ExecutorService threads) {
+        this.targets = targets;
+        this.runtime = runtime;
+        this.threads = threads;
+    }
+
+    @RequestMapping(
+            path = {"/exec/{namespace}/{pod}/{container}", "/attach/{namespace}/{pod}/{container}"},
+            headers = ASKED)
+    void command(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        var uri = new ServletServerHttpRequest(request).getURI();
+        var asked = ExecRequest.of(UriComponentsBuilder.fromUri(uri).build());
+        if (!asked.stdin() && !asked.stdout() && !asked.stderr()) {
+            throw NoSuchTargetException.badRequest(
+                    "you must specify at least 1 of stdin, stdout, stderr");
+        }
+        var name = agreed(request, response, SpdyProtocol.names());
+        if (name == null) {
+            return;
+        }
+        var protocol = SpdyProtocol.of(name);
+        var commands = new StreamSessionOpener(targets, runtime);
+        upgrade(
+                request,
+                response,
+                (frames, ended) ->
+                        new SpdyExecHandler(
+                                protocol,
+                                asked.options(),
+                                channels -> commands.open(asked, channels),
+                                frames,
+                                threads,
+                                ended));
+    }
+
+    @RequestMapping(path = "/portForward/{namespace}/{pod}", headers = ASKED)
+    void portForward(
+            @PathVariable String namespace,
+            @PathVariable String pod,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
+        var sandbox = targets.sandbox(namespace, pod);
+        if (agreed(request, response, List.of(SpdyPortForwarder.PROTOCOL)) != null) {
+            upgrade(
+                    request,
+                    response,
+                    (frames, ended) ->
+                            new SpdyPortForwarder(
+                                    port -> runtime.openPort(sandbox, port), frames, threads));
+        }
+    }
+
+    /** Returns null after it has refused the client, which speaks none of the protocols. */
+    private static @Nullable String agreed(
+            HttpServletRequest request, HttpServletResponse response, List<String> served)
+            throws IOException {
+        var offered =
+                Collections.list(request.getHeaders(PROTOCOLS)).stream()
+                        .flatMap(line -> Arrays.stream(line.split(",")))
+                        .map(String::strip)
+                        .filter(protocol -> !protocol.isEmpty())
+                        .toList();
+        if (offered.isEmpty()) {
+            throw NoSuchTargetException.badRequest(
+                    "unable to upgrade: " + PROTOCOLS + " header is required");
+        }
+        var common = offered.stream().filter(served::contains).findFirst();
+        if (common.isEmpty()) {
+            served.forEach(protocol -> response.addHeader(ACCEPTED, protocol));
+            response.setStatus(HttpServletResponse.SC_FORBIDDEN);
+            response.setContentType("text/plain");
+            response.getWriter()
+                    .println(
+                            "unable to upgrade: unable to negotiate protocol: client supports %s,"
+                                            .formatted(offered)
+                                    + " server accepts "
+                                    + served);
+            return null;
+        }
+        response.setHeader(PROTOCOLS, common.get());
+        return common.get();
+    }
+
+    private void upgrade(
+            HttpServletRequest request, HttpServletResponse response, SpdyClientConnection.StreamsFactory service)
+            throws IOException {
+        response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
+        response.setHeader("Connection", "Upgrade");
+        response.setHeader("Upgrade", SPDY);
+        TunnelConnection.begin(
+                ServletContextRequest.getServletContextRequest(request),
+                new SpdyClientConnection(service, threads));
+        response.flushBuffer();
+    }
+
+    @ExceptionHandler
+    ResponseEntity<String> refused(NoSuchTargetException e) {
+        return ResponseEntity.status(e.status()).body(e.getMessage());
+    }
+}

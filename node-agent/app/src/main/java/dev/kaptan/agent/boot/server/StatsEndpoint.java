@@ -1,0 +1,168 @@
+package dev.kaptan.agent.boot.server;
+
+import dev.kaptan.agent.boot.metrics.CadvisorMetrics;
+import dev.kaptan.agent.boot.metrics.CadvisorMetrics.ContainerSample;
+import dev.kaptan.agent.boot.metrics.ResourceMetrics;
+import dev.kaptan.agent.boot.metrics.VolumeStatsCollector;
+import dev.kaptan.agent.node.HostUsage;
+import dev.kaptan.agent.stats.ContainerUsageCollector;
+import dev.kaptan.agent.stats.VolumeStatsCache;
+import dev.kaptan.agent.stats.VolumeStatsCache.PvcStats;
+import dev.kaptan.agent.worker.RuntimePodCache;
+import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerState;
+import dev.kaptan.runtime.ContainerUsage;
+import dev.kaptan.runtime.PodIdentity;
+import dev.kaptan.runtime.Sandbox;
+
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * {@code /metrics/resource} and {@code /stats/summary}: CPU and memory of node, Pods and
+ * containers, as metrics-server and its like read them, and how full the Pods' claims are.
+ */
+@RestController
+final class StatsEndpoint {
+    private final RuntimePodCache view;
+    private final ContainerRuntime runtime;
+    private final String node;
+    private final boolean alone;
+    private final VolumeStatsCache claims;
+    private final InstantSource clock;
+
+    /**
+     * @param alone whether no other node runs on the machine
+     */
+    StatsEndpoint(
+            RuntimePodCache view,
+            ContainerRuntime runtime,
+            String node,
+            boolean alone,
+            VolumeStatsCache claims,
+            InstantSource clock) {
+        this.alone = alone;
+        this.claims = claims;
+        this.clock = clock;
+        this.view = view;
+        this.runtime = runtime;
+        this.node = node;
+    }
+
+    private Map<Container, ContainerUsage> usages() {
+        var containers =
+                view.all().values().stream().flatMap(pod -> pod.running().stream()).toList();
+        return ContainerUsageCollector.of(containers, runtime::usage);
+    }
+
+    @GetMapping(value = "/metrics/resource", produces = MediaType.TEXT_PLAIN_VALUE)
+    String resource() {
+        var usages = usages();
+        return ResourceMetrics.text(host(usages), clock.instant(), usages);
+    }
+
+    @GetMapping(value = "/metrics/cadvisor", produces = MediaType.TEXT_PLAIN_VALUE)
+    String cadvisor() {
+        var seen = new ArrayList<ContainerSample>();
+        usages().forEach((container, usage) ->
+                seen.add(new ContainerSample(container, usage, runtime.details(container.id()))));
+        var sandboxes = new HashMap<String, Sandbox>();
+        view.all()
+                .forEach((uid, pod) -> {
+                    var latest = pod.latestSandbox();
+                    if (latest != null) {
+                        sandboxes.put(uid, latest);
+                    }
+                });
+        return new CadvisorMetrics(seen, sandboxes).text();
+    }
+
+    /** Of several nodes on one machine each uses what its own containers use. */
+    private HostUsage host(Map<Container, ContainerUsage> usages) {
+        if (alone) {
+            return HostUsage.now();
+        }
+        long cpu = 0;
+        long memory = 0;
+        for (var usage : usages.values()) {
+            cpu += usage.cpuNanos();
+            memory += usage.memoryWorkingSetBytes();
+        }
+        return new HostUsage(cpu, memory);
+    }
+
+    @GetMapping(value = "/stats/summary", produces = MediaType.APPLICATION_JSON_VALUE)
+    Map<String, Object> summary() {
+        var usages = usages();
+        var host = host(usages);
+        var time = clock.instant().toString();
+        var pods = new LinkedHashMap<PodIdentity, List<Map<String, Object>>>();
+        usages.forEach((container, usage) ->
+                pods.computeIfAbsent(container.pod(), pod -> new ArrayList<>())
+                        .add(stats(container, usage)));
+        var volumes = claims.look().stream().collect(Collectors.groupingBy(PvcStats::podUid));
+        return Map.of(
+                "node",
+                        Map.of(
+                                "nodeName",
+                                node,
+                                "cpu",
+                                Map.of("time", time, "usageCoreNanoSeconds", host.cpuNanos()),
+                                "memory",
+                                Map.of(
+                                        "time",
+                                        time,
+                                        "workingSetBytes",
+                                        host.memoryWorkingSetBytes())),
+                "pods",
+                        pods.entrySet().stream()
+                                .map(pod ->
+                                        stats(
+                                                pod.getKey(),
+                                                pod.getValue(),
+                                                volumes.getOrDefault(
+                                                        pod.getKey().uid(), List.of())))
+                                .toList());
+    }
+
+    private static Map<String, Object> stats(Container container, ContainerUsage usage) {
+        var time = usage.at().toString();
+        var start =
+                container.state() instanceof ContainerState.Running(Instant startedAt)
+                        ? startedAt
+                        : container.createdAt();
+        return Map.of(
+                "name", container.name(),
+                "startTime", start.toString(),
+                "cpu", Map.of("time", time, "usageCoreNanoSeconds", usage.cpuNanos()),
+                "memory",
+                        Map.of(
+                                "time", time,
+                                "workingSetBytes", usage.memoryWorkingSetBytes(),
+                                "rssBytes", usage.memoryRssBytes()));
+    }
+
+    private static Map<String, Object> stats(
+            PodIdentity pod, List<Map<String, Object>> containers, List<PvcStats> volumes) {
+        var shown = new LinkedHashMap<String, Object>();
+        shown.put(
+                "podRef",
+                Map.of("name", pod.name(), "namespace", pod.namespace(), "uid", pod.uid()));
+        shown.put("containers", containers);
+        if (!volumes.isEmpty()) {
+            shown.put("volume", volumes.stream().map(VolumeStatsCollector::summary).toList());
+        }
+        return shown;
+    }
+}

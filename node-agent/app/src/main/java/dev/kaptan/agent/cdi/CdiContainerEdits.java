@@ -1,0 +1,139 @@
+package dev.kaptan.agent.cdi;
+
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.runtime.Device;
+import dev.kaptan.runtime.EnvironmentVariable;
+import dev.kaptan.runtime.Mount;
+import dev.kaptan.runtime.Mount.Propagation;
+
+import tools.jackson.databind.JsonNode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What a device changes in a container. What engines cannot be asked for is refused, but for
+ * options of mounts that only take rights away: containers have them on their own files anyway.
+ */
+record CdiContainerEdits(
+        List<EnvironmentVariable> env, List<Device.DeviceNode> devices, List<Mount> mounts) {
+
+    static final CdiContainerEdits NONE = new CdiContainerEdits(List.of(), List.of(), List.of());
+
+    private static final int PERMISSIONS = 07777;
+    private static final Set<String> KNOWN = Set.of("env", "deviceNodes", "mounts");
+    private static final Set<String> HARMLESS =
+            Set.of("rw", "ro", "bind", "rbind", "nosuid", "nodev", "noexec", "private", "rprivate");
+    private static final Map<String, Propagation> PROPAGATION =
+            Map.of(
+                    "slave", Propagation.HOST_TO_CONTAINER,
+                    "rslave", Propagation.HOST_TO_CONTAINER,
+                    "shared", Propagation.BIDIRECTIONAL,
+                    "rshared", Propagation.BIDIRECTIONAL);
+
+    /**
+     * @param device for messages
+     * @param edits the field {@code containerEdits}, which may be missing
+     */
+    static CdiContainerEdits of(String device, JsonNode edits) {
+        try {
+            return read(device, edits);
+        } catch (IllegalArgumentException wrong) {
+            throw PodConfigException.of(
+                    "the specification of CDI device %s is wrong: %s"
+                            .formatted(device, wrong.getMessage()));
+        }
+    }
+
+    private static CdiContainerEdits read(String device, JsonNode edits) {
+        edits.properties()
+                .forEach(field -> {
+                    if (!KNOWN.contains(field.getKey()) && !field.getValue().isEmpty()) {
+                        throw refused(device, "needs " + field.getKey());
+                    }
+                });
+        return new CdiContainerEdits(
+                edits.path("env").valueStream().map(CdiContainerEdits::variable).toList(),
+                edits.path("deviceNodes").valueStream().map(node -> node(device, node)).toList(),
+                edits.path("mounts").valueStream().map(mount -> mount(device, mount)).toList());
+    }
+
+    private static PodConfigException refused(String device, String why) {
+        return PodConfigException.of(
+                "CDI device %s %s, which the container engine of this node cannot do"
+                        .formatted(device, why));
+    }
+
+    private static EnvironmentVariable variable(JsonNode variable) {
+        var parts = variable.asString().split("=", 2);
+        return new EnvironmentVariable(parts[0], parts.length < 2 ? "" : parts[1]);
+    }
+
+    private static Device.DeviceNode node(String device, JsonNode node) {
+        var path = node.path("path").asString("");
+        var host = node.path("hostPath").asString(path);
+        try {
+            int mode = attribute(host, "mode") & PERMISSIONS;
+            requireSame(device, node, "fileMode", mode);
+            requireSame(device, node, "uid", attribute(host, "uid"));
+            requireSame(device, node, "gid", attribute(host, "gid"));
+        } catch (IOException missing) {
+            throw PodConfigException.of(
+                    "CDI device %s has no device file on this node: %s"
+                            .formatted(device, missing.getMessage()));
+        }
+        return new Device.DeviceNode(
+                host, path, node.path("permissions").asString(Device.DeviceNode.EVERYTHING));
+    }
+
+    private static int attribute(String path, String name) throws IOException {
+        return (Integer) Files.getAttribute(Path.of(path), "unix:" + name);
+    }
+
+    /** Engines show a device file with the mode and the owner that it has on the host. */
+    private static void requireSame(String device, JsonNode node, String field, int real) {
+        if (node.path(field).asInt(real) != real) {
+            throw refused(device, "needs another %s than the host's device file".formatted(field));
+        }
+    }
+
+    private static Mount mount(String device, JsonNode mount) {
+        var options =
+                mount.path("options").valueStream().map(JsonNode::asString).distinct().toList();
+        var propagation = Propagation.NONE;
+        for (var option : options) {
+            if (PROPAGATION.containsKey(option)) {
+                propagation = PROPAGATION.get(option);
+            } else if (!HARMLESS.contains(option)) {
+                throw refused(device, "needs a mount with the option " + option);
+            }
+        }
+        var type = mount.path("type").asString("");
+        if (!Set.of("", "bind", "none").contains(type)) {
+            throw refused(device, "needs a mount of the type " + type);
+        }
+        return new Mount(
+                mount.path("hostPath").asString(""),
+                mount.path("containerPath").asString(""),
+                options.contains("ro"),
+                propagation,
+                false);
+    }
+
+    /** Devices of one specification share its edits, and no engine takes a mount twice. */
+    CdiContainerEdits and(CdiContainerEdits other) {
+        return new CdiContainerEdits(
+                joined(env, other.env),
+                joined(devices, other.devices),
+                joined(mounts, other.mounts));
+    }
+
+    private static <T> List<T> joined(List<T> one, List<T> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().toList();
+    }
+}

@@ -1,0 +1,109 @@
+package dev.kaptan.agent.container;
+
+import dev.kaptan.agent.environment.VariableExpansion;
+import dev.kaptan.agent.spec.ContainerLabels;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.spec.ResizableResources;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.EnvironmentVariable;
+import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.Mount;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Makes the specification that a container is created from. */
+public final class ContainerSpecFactory {
+    private final long nodeMemory;
+    private final SeccompProfileLoader seccompProfiles;
+
+    /**
+     * @param nodeMemory bytes of memory that the node has
+     */
+    public ContainerSpecFactory(long nodeMemory, SeccompProfileLoader seccompProfiles) {
+        this.nodeMemory = nodeMemory;
+        this.seccompProfiles = seccompProfiles;
+    }
+
+    /**
+     * What is new for each run of a container.
+     *
+     * @param mounts those of the container's {@code volumeMounts} first, in their order
+     */
+    public record InstanceConfig(
+            int attempt, int round, Image image, Map<String, String> env, List<Mount> mounts) {
+        /** Of a Pod whose containers never began anew together. */
+        public InstanceConfig(int attempt, Image image, Map<String, String> env, List<Mount> mounts) {
+            this(attempt, 0, image, env, mounts);
+        }
+    }
+
+    public ContainerSpec of(Pod pod, PodContainer container, InstanceConfig run) {
+        var spec = container.spec();
+        return new ContainerSpec(
+                PodAccessors.identity(pod),
+                container.name(),
+                run.attempt(),
+                run.image().id(),
+                container.image(),
+                expanded(spec.getCommand(), run.env()),
+                expanded(spec.getArgs(), run.env()),
+                run.env().entrySet().stream()
+                        .map(e -> new EnvironmentVariable(e.getKey(), e.getValue()))
+                        .toList(),
+                spec.getWorkingDir() == null || spec.getWorkingDir().isEmpty()
+                        ? null
+                        : spec.getWorkingDir(),
+                run.mounts(),
+                CgroupResourceCalculator.of(pod, container, nodeMemory),
+                new SecurityContextMerger(pod, container, run.image(), seccompProfiles).merge(),
+                Boolean.TRUE.equals(spec.getStdin()),
+                Boolean.TRUE.equals(spec.getStdinOnce()),
+                Boolean.TRUE.equals(spec.getTty()),
+                spec.getLifecycle() == null ? null : spec.getLifecycle().getStopSignal(),
+                labels(pod, container, run));
+    }
+
+    private static @Nullable List<String> expanded(
+            @Nullable List<String> words, Map<String, String> env) {
+        return words == null || words.isEmpty() ? null : VariableExpansion.expandAll(words, env);
+    }
+
+    private static String recursiveMounts(List<Mount> mounts) {
+        return IntStream.range(0, mounts.size())
+                .filter(place -> mounts.get(place).recursiveReadOnly())
+                .mapToObj(Integer::toString)
+                .collect(Collectors.joining(","));
+    }
+
+    private static Map<String, String> labels(Pod pod, PodContainer container, InstanceConfig run) {
+        var spec = container.spec();
+        var labels = new HashMap<String, String>();
+        labels.put(ContainerLabels.HASH, container.hash());
+        labels.put(ContainerLabels.SIZE, ResizableResources.of(container).text());
+        labels.put(ContainerLabels.GRACE_SECONDS, Long.toString(PodAccessors.grace(pod).toSeconds()));
+        if (run.round() > 0) {
+            labels.put(ContainerLabels.ROUND, Integer.toString(run.round()));
+        }
+        var recursive = recursiveMounts(run.mounts());
+        if (!recursive.isEmpty()) {
+            labels.put(ContainerLabels.RECURSIVE_READ_ONLY, recursive);
+        }
+        if (spec.getTerminationMessagePath() != null) {
+            labels.put(ContainerLabels.TERMINATION_MESSAGE_PATH, spec.getTerminationMessagePath());
+        }
+        if (spec.getTerminationMessagePolicy() != null) {
+            labels.put(
+                    ContainerLabels.TERMINATION_MESSAGE_POLICY, spec.getTerminationMessagePolicy());
+        }
+        return labels;
+    }
+}

@@ -1,0 +1,84 @@
+package dev.kaptan.agent.csi;
+
+import dev.kaptan.agent.plugin.DriverException;
+import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.TokenSource;
+
+import io.fabric8.kubernetes.api.model.SecretReference;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What drivers get beside a volume's own data: secrets, and tokens in the name of the Pod.
+ *
+ * @param references where secrets are read
+ */
+record CsiCredentialSource(ConfigSource references, TokenSource tokens) {
+    private static final String TOKENS = "csi.storage.k8s.io/serviceAccount.tokens";
+    private static final long HOUR = 3600;
+
+    /**
+     * @param what names the reference in the message of a failure
+     */
+    Map<String, String> secrets(@Nullable SecretReference reference, String what)
+            throws IOException {
+        var all = new HashMap<String, String>();
+        if (reference == null) {
+            return all;
+        }
+        var secret = references.secret(reference.getNamespace(), reference.getName());
+        if (secret == null) {
+            throw DriverException.of(
+                    "fetching %s %s/%s failed: secrets \"%s\" not found"
+                            .formatted(
+                                    what,
+                                    reference.getNamespace(),
+                                    reference.getName(),
+                                    reference.getName()));
+        }
+        if (secret.getData() != null) {
+            secret.getData().forEach((key, value) -> all.put(key, decoded(value)));
+        }
+        return all;
+    }
+
+    private static String decoded(String base64) {
+        return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+    }
+
+    /** Empty where the driver wants none. */
+    Map<String, String> tokens(CsiVolume volume, CsiDriverPolicy rules) {
+        if (rules.tokens().isEmpty()) {
+            return Map.of();
+        }
+        var byAudience = new TreeMap<String, Object>();
+        for (var wanted : rules.tokens()) {
+            var audience = wanted.getAudience() == null ? "" : wanted.getAudience();
+            var token =
+                    tokens.request(
+                            volume.pod(),
+                            audience.isEmpty() ? null : audience,
+                            wanted.getExpirationSeconds() == null
+                                    ? HOUR
+                                    : wanted.getExpirationSeconds());
+            byAudience.put(
+                    audience,
+                    new TreeMap<>(
+                            Map.of(
+                                    "token",
+                                    token.value(),
+                                    "expirationTimestamp",
+                                    token.expiresAt().toString())));
+        }
+        return Map.of(TOKENS, JsonMapper.shared().writeValueAsString(byAudience));
+    }
+}

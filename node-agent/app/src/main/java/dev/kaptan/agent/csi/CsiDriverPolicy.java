@@ -1,0 +1,100 @@
+package dev.kaptan.agent.csi;
+
+import dev.kaptan.agent.plugin.DriverException;
+
+import io.fabric8.kubernetes.api.model.storage.CSIDriver;
+import io.fabric8.kubernetes.api.model.storage.CSIDriverSpec;
+import io.fabric8.kubernetes.api.model.storage.TokenRequest;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * How a driver wants to be called, as its CSIDriver says, with upstream's defaults where there is
+ * none. Pure.
+ *
+ * @param spec null where nobody has said anything
+ */
+record CsiDriverPolicy(@Nullable CSIDriverSpec spec) {
+
+    static CsiDriverPolicy of(@Nullable CSIDriver driver) {
+        return new CsiDriverPolicy(driver == null ? null : driver.getSpec());
+    }
+
+    boolean attaches(CsiVolume volume) {
+        return !volume.inline()
+                && (spec == null || !Boolean.FALSE.equals(spec.getAttachRequired()));
+    }
+
+    /** Whether the contents of volumes change while Pods run. */
+    boolean republishes() {
+        return spec != null && Boolean.TRUE.equals(spec.getRequiresRepublish());
+    }
+
+    List<TokenRequest> tokens() {
+        return spec == null || spec.getTokenRequests() == null
+                ? List.of()
+                : spec.getTokenRequests();
+    }
+
+    boolean tokensAreSecrets() {
+        return spec != null && Boolean.TRUE.equals(spec.getServiceAccountTokenInSecrets());
+    }
+
+    /**
+     * @throws DriverException in upstream's words where the driver has no volumes of that kind
+     */
+    void requireMode(CsiVolume volume) throws DriverException {
+        var mode = volume.inline() ? "Ephemeral" : "Persistent";
+        var modes = spec == null ? null : spec.getVolumeLifecycleModes();
+        if (modes == null || modes.isEmpty()) {
+            modes = List.of("Persistent");
+        }
+        if (!modes.contains(mode)) {
+            throw DriverException.of(
+                    "volume mode \"%s\" not supported by driver %s (%s)"
+                            .formatted(
+                                    mode,
+                                    volume.driver(),
+                                    spec == null
+                                            ? "no CSIDriver object"
+                                            : "only supports " + modes));
+        }
+    }
+
+    /** What the driver is told of the Pod. */
+    Map<String, String> podInfo(CsiVolume volume) {
+        if (spec == null || !Boolean.TRUE.equals(spec.getPodInfoOnMount())) {
+            return Map.of();
+        }
+        var meta = volume.pod().getMetadata();
+        var account = volume.pod().getSpec().getServiceAccountName();
+        return Map.of(
+                "csi.storage.k8s.io/pod.name",
+                meta.getName(),
+                "csi.storage.k8s.io/pod.namespace",
+                meta.getNamespace(),
+                "csi.storage.k8s.io/pod.uid",
+                meta.getUid(),
+                "csi.storage.k8s.io/serviceAccount.name",
+                Objects.requireNonNullElse(account, ""),
+                "csi.storage.k8s.io/ephemeral",
+                String.valueOf(volume.inline()));
+    }
+
+    /** Whether the agent gives the volume's files to the Pod's group. */
+    boolean changesGroup(CsiVolume volume) {
+        var policy = spec == null ? null : spec.getFsGroupPolicy();
+        if (volume.readOnly() || "None".equals(policy)) {
+            return false;
+        }
+        return "File".equals(policy)
+                || !volume.fileSystem().isEmpty()
+                        && (volume.inline()
+                                || volume.accessModes().contains("ReadWriteOnce")
+                                || volume.accessModes().contains("ReadWriteOncePod"));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.kaptan.agent.csi;
+
+import dev.kaptan.agent.plugin.DriverException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The drivers that are registered on this node, by name. */
+public final class CsiDriversStore {
+    private final Map<String, RegisteredCsiDriver> all = new ConcurrentHashMap<>();
+
+    void add(RegisteredCsiDriver driver) {
+        all.put(driver.name(), driver);
+    }
+
+    /** One that took its place stays. */
+    void remove(RegisteredCsiDriver driver) {
+        all.computeIfPresent(driver.name(), (name, known) -> known == driver ? null : known);
+    }
+
+    Set<String> names() {
+        return Set.copyOf(all.keySet());
+    }
+
+    @Nullable RegisteredCsiDriver find(String name) {
+        return all.get(name);
+    }
+
+    /**
+     * @throws DriverException in upstream's words where there is no such driver
+     */
+    RegisteredCsiDriver require(String name) throws DriverException {
+        var found = all.get(name);
+        if (found == null) {
+            throw DriverException.of(
+                    "driver name " + name + " not found in the list of registered CSI drivers");
+        }
+        return found;
+    }
+}

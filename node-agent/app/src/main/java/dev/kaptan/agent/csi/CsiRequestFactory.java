@@ -1,0 +1,121 @@
+package dev.kaptan.agent.csi;
+
+import dev.kaptan.csi.api.Csi.CapacityRange;
+import dev.kaptan.csi.api.Csi.NodeExpandVolumeRequest;
+import dev.kaptan.csi.api.Csi.NodePublishVolumeRequest;
+import dev.kaptan.csi.api.Csi.NodeServiceCapability.RPC;
+import dev.kaptan.csi.api.Csi.NodeStageVolumeRequest;
+import dev.kaptan.csi.api.Csi.VolumeCapability;
+import dev.kaptan.csi.api.Csi.VolumeCapability.AccessMode;
+import dev.kaptan.csi.api.Csi.VolumeCapability.BlockVolume;
+import dev.kaptan.csi.api.Csi.VolumeCapability.MountVolume;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What a driver is asked for a volume. Pure.
+ *
+ * @param capabilities of the driver
+ * @param group the Pod's {@code fsGroup}, or null
+ * @param attachment what the attacher tells the driver
+ */
+record CsiRequestFactory(
+        CsiVolume volume,
+        Set<RPC.Type> capabilities,
+        @Nullable Integer group,
+        Map<String, String> attachment) {
+
+    boolean stages() {
+        return !volume.inline() && capabilities.contains(RPC.Type.STAGE_UNSTAGE_VOLUME);
+    }
+
+    /** Whether the driver gives the files to the group itself. */
+    boolean driverSetsGroup() {
+        return capabilities.contains(RPC.Type.VOLUME_MOUNT_GROUP);
+    }
+
+    NodeStageVolumeRequest stage(String path, Map<String, String> secrets) {
+        return NodeStageVolumeRequest.newBuilder()
+                .setVolumeId(volume.handle())
+                .putAllPublishContext(attachment)
+                .setStagingTargetPath(path)
+                .setVolumeCapability(capability())
+                .putAllSecrets(secrets)
+                .putAllVolumeContext(volume.attributes())
+                .build();
+    }
+
+    /**
+     * @param staged "" for a volume that is not staged
+     * @param context what the driver is told of the Pod
+     */
+    NodePublishVolumeRequest publish(
+            String staged, String path, Map<String, String> context, Map<String, String> secrets) {
+        return NodePublishVolumeRequest.newBuilder()
+                .setVolumeId(volume.handle())
+                .putAllPublishContext(attachment)
+                .setStagingTargetPath(staged)
+                .setTargetPath(path)
+                .setVolumeCapability(capability())
+                .setReadonly(volume.readOnly())
+                .putAllSecrets(secrets)
+                .putAllVolumeContext(volume.attributes())
+                .putAllVolumeContext(context)
+                .build();
+    }
+
+    NodeExpandVolumeRequest expand(
+            String staged, String path, long bytes, Map<String, String> secrets) {
+        return NodeExpandVolumeRequest.newBuilder()
+                .setVolumeId(volume.handle())
+                .setVolumePath(path)
+                .setStagingTargetPath(staged)
+                .setCapacityRange(CapacityRange.newBuilder().setRequiredBytes(bytes))
+                .setVolumeCapability(capability())
+                .putAllSecrets(secrets)
+                .build();
+    }
+
+    private VolumeCapability capability() {
+        var mode = AccessMode.newBuilder().setMode(mode());
+        return volume.block()
+                ? VolumeCapability.newBuilder()
+                        .setBlock(BlockVolume.getDefaultInstance())
+                        .setAccessMode(mode)
+                        .build()
+                : VolumeCapability.newBuilder().setMount(mount()).setAccessMode(mode).build();
+    }
+
+    private MountVolume mount() {
+        var mount =
+                MountVolume.newBuilder()
+                        .setFsType(volume.fileSystem())
+                        .addAllMountFlags(volume.mountOptions());
+        if (group != null && driverSetsGroup()) {
+            mount.setVolumeMountGroup(group.toString());
+        }
+        return mount.build();
+    }
+
+    /** Upstream goes by the first mode that the volume has. */
+    private AccessMode.Mode mode() {
+        boolean tellsWritersApart = capabilities.contains(RPC.Type.SINGLE_NODE_MULTI_WRITER);
+        var mode =
+                volume.accessModes().isEmpty() ? "ReadWriteOnce" : volume.accessModes().getFirst();
+        return switch (mode) {
+            case "ReadOnlyMany" -> AccessMode.Mode.MULTI_NODE_READER_ONLY;
+            case "ReadWriteMany" -> AccessMode.Mode.MULTI_NODE_MULTI_WRITER;
+            case "ReadWriteOncePod" ->
+                    tellsWritersApart
+                            ? AccessMode.Mode.SINGLE_NODE_SINGLE_WRITER
+                            : AccessMode.Mode.SINGLE_NODE_WRITER;
+            default ->
+                    tellsWritersApart
+                            ? AccessMode.Mode.SINGLE_NODE_MULTI_WRITER
+                            : AccessMode.Mode.SINGLE_NODE_WRITER;
+        };
+    }
+}

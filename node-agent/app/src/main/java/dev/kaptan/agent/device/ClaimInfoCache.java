@@ -1,0 +1,74 @@
+package dev.kaptan.agent.device;
+
+import dev.kaptan.agent.plugin.CheckpointFile;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The notes of all claims in use on this node: a file for each, so that it survives the agent. */
+final class ClaimInfoCache {
+    private static final Logger LOG = LoggerFactory.getLogger(ClaimInfoCache.class);
+    private static final String FILE = ".json";
+
+    private final Path directory;
+    private final Map<String, ClaimInfo> all = new ConcurrentHashMap<>();
+
+    /** Reads what an earlier agent has written. */
+    ClaimInfoCache(Path directory) {
+        this.directory = directory;
+        if (Files.isDirectory(directory)) {
+            try (var files = Files.list(directory)) {
+                files.filter(file -> file.toString().endsWith(FILE)).forEach(this::read);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private void read(Path file) {
+        try {
+            var note = JsonMapper.shared().readValue(Files.readString(file), ClaimInfo.class);
+            all.put(note.key(), note);
+        } catch (IOException | JacksonException damaged) {
+            LOG.error(
+                    "{} cannot be read: no driver will be asked to undo what it did for that"
+                            + " claim. {}",
+                    file,
+                    damaged.getMessage());
+        }
+    }
+
+    @Nullable ClaimInfo find(String key) {
+        return all.get(key);
+    }
+
+    List<ClaimInfo> of(String pod) {
+        return all.values().stream().filter(note -> note.isUsedBy(pod)).toList();
+    }
+
+    void write(ClaimInfo note) throws IOException {
+        CheckpointFile.write(file(note), JsonMapper.shared().writeValueAsString(note));
+        all.put(note.key(), note);
+    }
+
+    void remove(ClaimInfo note) throws IOException {
+        CheckpointFile.delete(file(note));
+        all.remove(note.key());
+    }
+
+    private Path file(ClaimInfo note) {
+        return directory.resolve(note.uid() + FILE);
+    }
+}

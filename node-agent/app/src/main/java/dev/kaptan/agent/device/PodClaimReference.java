@@ -1,0 +1,86 @@
+package dev.kaptan.agent.device;
+
+import dev.kaptan.agent.plugin.DriverException;
+import dev.kaptan.client.device.PodResourceClaimEntry;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodExtendedResourceClaimStatus;
+import io.fabric8.kubernetes.api.model.Quantity;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A ResourceClaim that a Pod uses.
+ *
+ * @param name that the Pod's containers give it; null for the one that stands for all their
+ *     extended resources (KEP-5004)
+ * @param claim the object's name
+ * @param generated whether it was made for this Pod alone
+ */
+record PodClaimReference(@Nullable String name, String claim, boolean generated) {
+
+    /**
+     * @throws DriverException in upstream's words where a claim has not been made yet
+     */
+    static List<PodClaimReference> of(Pod pod) throws DriverException {
+        var uses = new ArrayList<PodClaimReference>();
+        for (var entry : PodResourceClaimEntry.of(pod)) {
+            if (entry.claim() == null) {
+                throw DriverException.of(
+                        "pod \"%s/%s\": ResourceClaim not created yet"
+                                .formatted(
+                                        pod.getMetadata().getNamespace(),
+                                        pod.getMetadata().getName()));
+            }
+            uses.add(new PodClaimReference(entry.name(), entry.claim(), entry.generated()));
+        }
+        var extended = extended(pod);
+        if (extended != null) {
+            uses.add(new PodClaimReference(null, extended.getResourceClaimName(), false));
+        }
+        return uses;
+    }
+
+    private static @Nullable PodExtendedResourceClaimStatus extended(Pod pod) {
+        return pod.getStatus() == null ? null : pod.getStatus().getExtendedResourceClaimStatus();
+    }
+
+    /** The requests of the claim whose devices a container gets; "" for those of all requests. */
+    List<String> requests(Pod pod, Container container) {
+        if (name == null) {
+            return extendedRequests(pod, container);
+        }
+        var resources = container.getResources();
+        return resources == null
+                ? List.of()
+                : resources.getClaims().stream()
+                        .filter(claim -> claim.getName().equals(name))
+                        .map(claim -> claim.getRequest() == null ? "" : claim.getRequest())
+                        .toList();
+    }
+
+    private static List<String> extendedRequests(Pod pod, Container container) {
+        var extended = extended(pod);
+        Map<String, Quantity> asked =
+                container.getResources() == null || container.getResources().getRequests() == null
+                        ? Map.of()
+                        : container.getResources().getRequests();
+        return extended == null
+                ? List.of()
+                : extended.getRequestMappings().stream()
+                        .filter(mapping -> mapping.getContainerName().equals(container.getName()))
+                        .filter(mapping -> isAsked(asked.get(mapping.getResourceName())))
+                        .map(mapping -> mapping.getRequestName())
+                        .toList();
+    }
+
+    private static boolean isAsked(@Nullable Quantity quantity) {
+        return quantity != null && quantity.getNumericalAmount().compareTo(BigDecimal.ZERO) > 0;
+    }
+}

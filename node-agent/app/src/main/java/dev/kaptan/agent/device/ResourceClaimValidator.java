@@ -1,0 +1,74 @@
+package dev.kaptan.agent.device;
+
+import dev.kaptan.agent.device.ClaimInfo.DriverState;
+import dev.kaptan.agent.plugin.DriverException;
+import dev.kaptan.client.device.ClaimReservations;
+import dev.kaptan.client.meta.OwnerReferences;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestAllocationResult;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+
+import java.util.List;
+
+/** Says whether a Pod may have the devices of a claim; the texts are upstream's. Pure. */
+final class ResourceClaimValidator {
+
+    private ResourceClaimValidator() {}
+
+    /** What has to be made ready for the Pod. */
+    static ClaimInfo of(Pod pod, PodClaimReference use, ResourceClaim claim) throws DriverException {
+        var meta = claim.getMetadata();
+        var user = pod.getMetadata();
+        require(
+                !use.generated() || OwnerReferences.controls(pod, claim),
+                "ResourceClaim %s/%s was not created for pod %s/%s (pod is not owner)",
+                meta.getNamespace(),
+                meta.getName(),
+                user.getNamespace(),
+                user.getName());
+        var status = claim.getStatus();
+        require(
+                ClaimReservations.contains(claim, user.getUid()),
+                "pod %s (%s) is not allowed to use ResourceClaim %s (%s)",
+                user.getName(),
+                user.getUid(),
+                meta.getName(),
+                meta.getUid());
+        var allocation = status == null ? null : status.getAllocation();
+        if (allocation == null) {
+            throw DriverException.of("ResourceClaim %s: not allocated".formatted(meta.getName()));
+        }
+        List<DeviceRequestAllocationResult> results =
+                allocation.getDevices() == null ? List.of() : allocation.getDevices().getResults();
+        return new ClaimInfo(
+                meta.getNamespace(),
+                meta.getName(),
+                meta.getUid(),
+                results.stream()
+                        .map(each ->
+                                String.join(
+                                        "/",
+                                        each.getDriver(),
+                                        each.getPool(),
+                                        each.getDevice(),
+                                        each.getRequest()))
+                        .sorted()
+                        .toList(),
+                List.of(user.getUid()),
+                results.stream()
+                        .map(each -> each.getDriver())
+                        .distinct()
+                        .sorted()
+                        .map(driver -> new DriverState(driver, List.of()))
+                        .toList(),
+                "");
+    }
+
+    private static void require(boolean met, String otherwise, Object... arguments)
+            throws DriverException {
+        if (!met) {
+            throw DriverException.of(otherwise.formatted(arguments));
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.kaptan.agent.eviction;
+
+import dev.kaptan.agent.plan.PodEviction;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.worker.PodEvents;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** The Pods that must go. Their workers end them. */
+public final class PendingEvictions {
+    private static final Logger LOG = LoggerFactory.getLogger(PendingEvictions.class);
+
+    private final Consumer<String> wake;
+    private final PodEvents events;
+    private final Map<String, PodEviction> byUid = new ConcurrentHashMap<>();
+
+    /**
+     * @param wake told the uid of each Pod that must go
+     */
+    public PendingEvictions(Consumer<String> wake, PodEvents events) {
+        this.wake = wake;
+        this.events = events;
+    }
+
+    /** Has a Pod leave, unless it does already. */
+    public void add(Pod pod, PodEviction eviction) {
+        var uid = PodAccessors.uid(pod);
+        if (byUid.putIfAbsent(uid, eviction) == null) {
+            LOG.warn("evicting pod {}: {}", PodAccessors.format(pod), eviction.message().strip());
+            events.warning(pod, null, eviction.reason(), eviction.message());
+            wake.accept(uid);
+        }
+    }
+
+    /** Why a Pod must go, or null if it may stay. */
+    public @Nullable PodEviction of(String uid) {
+        return byUid.get(uid);
+    }
+
+    /** The Pod has ended. */
+    public void forget(String uid) {
+        byUid.remove(uid);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.kaptan.agent.handler;
+
+import io.grpc.Status;
+
+import java.util.Locale;
+
+/** Words failures of gRPC as upstream's components do, which are written in Go. */
+public final class GrpcErrorFormatter {
+
+    private GrpcErrorFormatter() {}
+
+    /** For example {@code rpc error: code = NotFound desc = no such volume}. */
+    public static String text(Status status) {
+        return "rpc error: code = %s desc = %s".formatted(codeName(status), description(status));
+    }
+
+    /** For example {@code NotFound}. */
+    static String codeName(Status status) {
+        var name = new StringBuilder();
+        for (var word : status.getCode().name().split("_")) {
+            name.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));
+        }
+        return name.toString();
+    }
+
+    /** Failures of the connection itself say why in their cause. */
+    private static String description(Status status) {
+        var cause = status.getCause();
+        return cause == null || cause.getMessage() == null
+                ? String.valueOf(status.getDescription())
+                : cause.getMessage();
+    }
+}

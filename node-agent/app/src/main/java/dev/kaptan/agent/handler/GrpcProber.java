@@ -1,0 +1,95 @@
+package dev.kaptan.agent.handler;
+
+import dev.kaptan.client.meta.GoDuration;
+import com.google.protobuf.Int32Value;
+import com.google.protobuf.StringValue;
+
+
+import io.fabric8.kubernetes.api.model.GRPCAction;
+import io.grpc.CallOptions;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** Asks a server by gRPC's health checking protocol, with the outcomes in upstream's words. */
+final class GrpcProber {
+
+    private static final int SERVING = 1;
+
+    /** The protocol's messages have one field each, as these types of protobuf's own have. */
+    private static final MethodDescriptor<StringValue, Int32Value> CHECK =
+            MethodDescriptor.<StringValue, Int32Value>newBuilder()
+                    .setType(MethodDescriptor.MethodType.UNARY)
+                    .setFullMethodName("grpc.health.v1.Health/Check")
+                    .setRequestMarshaller(ProtoUtils.marshaller(StringValue.getDefaultInstance()))
+                    .setResponseMarshaller(ProtoUtils.marshaller(Int32Value.getDefaultInstance()))
+                    .build();
+
+    private GrpcProber() {}
+
+    static HandlerResult run(GRPCAction asked, String host, Duration timeout) {
+        var address = new InetSocketAddress(host, asked.getPort());
+        var channel =
+                NettyChannelBuilder.forAddress(address)
+                        .usePlaintext()
+                        .userAgent("kube-probe/1.36")
+                        .proxyDetector(server -> null)
+                        .build();
+        try {
+            var service = asked.getService() == null ? "" : asked.getService();
+            var options =
+                    CallOptions.DEFAULT
+                            .withWaitForReady()
+                            .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            var answer =
+                    ClientCalls.blockingUnaryCall(channel, CHECK, options, StringValue.of(service));
+            return answer.getValue() == SERVING
+                    ? HandlerResult.success("service healthy")
+                    : HandlerResult.failure(
+                            "service unhealthy (responded with \"%s\")"
+                                    .formatted(name(answer.getValue())));
+        } catch (StatusRuntimeException failure) {
+            return HandlerResult.failure(
+                    message(failure.getStatus(), channel, host + ":" + asked.getPort(), timeout));
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static String name(int status) {
+        return switch (status) {
+            case 0 -> "UNKNOWN";
+            case 2 -> "NOT_SERVING";
+            case 3 -> "SERVICE_UNKNOWN";
+            default -> String.valueOf(status);
+        };
+    }
+
+    private static String message(
+            Status status, ManagedChannel channel, String address, Duration timeout) {
+        var within = GoDuration.format(timeout);
+        return switch (status.getCode()) {
+            case UNIMPLEMENTED ->
+                    "error: this server does not implement the grpc health protocol"
+                            + " (grpc.health.v1.Health): "
+                            + status.getDescription();
+            case DEADLINE_EXCEEDED ->
+                    channel.getState(false) == ConnectivityState.READY
+                            ? "timeout: health rpc did not complete within " + within
+                            : "timeout: failed to connect service \"%s\" within %s: context deadline exceeded"
+                                    .formatted(address, within);
+            default ->
+                    "error: health rpc probe failed: rpc error: code = %s desc = %s"
+                            .formatted(GrpcErrorFormatter.codeName(status), status.getDescription());
+        };
+    }
+}

@@ -1,0 +1,99 @@
+package dev.kaptan.agent.handler;
+
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+
+import io.fabric8.kubernetes.api.model.ExecAction;
+import io.fabric8.kubernetes.api.model.HTTPGetAction;
+import io.fabric8.kubernetes.api.model.LifecycleHandler;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.TCPSocketAction;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+
+/** Runs one handler to its end, or to its timeout. */
+public final class HandlerRunner {
+    private final ContainerRuntime runtime;
+
+    public HandlerRunner(ContainerRuntime runtime) {
+        this.runtime = runtime;
+    }
+
+    public HandlerResult run(Probe probe, HandlerTarget target, Duration timeout) {
+        if (probe.getGrpc() != null) {
+            return GrpcProber.run(probe.getGrpc(), target.address(), timeout);
+        }
+        return run(probe.getExec(), probe.getHttpGet(), probe.getTcpSocket(), target, timeout);
+    }
+
+    public HandlerResult run(LifecycleHandler hook, HandlerTarget target, Duration timeout) {
+        if (hook.getSleep() != null) {
+            return sleep(Duration.ofSeconds(hook.getSleep().getSeconds()), timeout);
+        }
+        return run(hook.getExec(), hook.getHttpGet(), hook.getTcpSocket(), target, timeout);
+    }
+
+    private HandlerResult run(
+            @Nullable ExecAction exec,
+            @Nullable HTTPGetAction httpGet,
+            @Nullable TCPSocketAction tcpSocket,
+            HandlerTarget target,
+            Duration timeout) {
+        try {
+            if (exec != null) {
+                return command(exec, target, timeout);
+            }
+            if (httpGet != null) {
+                return HttpProber.run(httpGet, target, timeout);
+            }
+            return tcpSocket == null
+                    ? HandlerResult.failure("missing handler")
+                    : connect(tcpSocket, target, timeout);
+        } catch (IllegalArgumentException e) {
+            return HandlerResult.failure(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private HandlerResult command(ExecAction exec, HandlerTarget target, Duration timeout) {
+        try {
+            var result = runtime.exec(target.containerId(), exec.getCommand(), timeout);
+            return new HandlerResult(result.exitCode() == 0, result.text());
+        } catch (ContainerRuntimeException failure) {
+            return HandlerResult.failure(
+                    failure.kind() == ContainerRuntimeException.Kind.EXEC_TIMEOUT
+                            ? "command timed out: \"%s\" timed out after %ds"
+                                    .formatted(
+                                            String.join(" ", exec.getCommand()),
+                                            timeout.toSeconds())
+                            : String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private static HandlerResult connect(TCPSocketAction tcp, HandlerTarget target, Duration timeout) {
+        var host =
+                tcp.getHost() == null || tcp.getHost().isEmpty() ? target.address() : tcp.getHost();
+        int port = target.port(tcp.getPort());
+        try (var socket = new Socket()) {
+            int millis = (int) Math.min(Integer.MAX_VALUE, timeout.toMillis());
+            socket.connect(new InetSocketAddress(host, port), millis);
+            return HandlerResult.success("");
+        } catch (IOException e) {
+            return HandlerResult.failure("dial tcp %s:%d: %s".formatted(host, port, e.getMessage()));
+        }
+    }
+
+    private static HandlerResult sleep(Duration asked, Duration timeout) {
+        try {
+            Thread.sleep(asked.compareTo(timeout) < 0 ? asked : timeout);
+            return HandlerResult.success("");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return HandlerResult.failure("interrupted");
+        }
+    }
+}

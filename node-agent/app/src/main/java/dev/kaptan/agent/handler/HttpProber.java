@@ -1,0 +1,106 @@
+package dev.kaptan.agent.handler;
+
+import io.fabric8.kubernetes.api.model.HTTPGetAction;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** An HTTP GET as upstream's prober makes it, with its outcomes in its words. */
+final class HttpProber {
+
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    private static final int MOST_REDIRECTS = 10;
+
+    private HttpProber() {}
+
+    static HandlerResult run(HTTPGetAction get, HandlerTarget target, Duration timeout) {
+        var host = isEmpty(get.getHost()) ? target.address() : get.getHost();
+        var path = isEmpty(get.getPath()) ? "/" : get.getPath();
+        var url =
+                new HttpUrl(
+                        "HTTPS".equals(get.getScheme()),
+                        host,
+                        target.port(get.getPort()),
+                        path.startsWith("/") ? path : "/" + path);
+        long end = System.nanoTime() + timeout.toNanos();
+        try {
+            return verdict(follow(url, headers(get), end), url);
+        } catch (SocketTimeoutException e) {
+            return failure(
+                    url,
+                    "context deadline exceeded (Client.Timeout exceeded while awaiting headers)");
+        } catch (ConnectException e) {
+            return failure(url, "dial tcp %s: connect: connection refused".formatted(url.socket()));
+        } catch (IOException | IllegalArgumentException e) {
+            return failure(url, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static HandlerResult failure(HttpUrl url, String message) {
+        return HandlerResult.failure("Get \"%s\": %s".formatted(url, message));
+    }
+
+    /** Redirects are followed on the same host; one that leads elsewhere is an answer. */
+    private static int follow(HttpUrl first, Map<String, String> headers, long end)
+            throws IOException {
+        var url = first;
+        for (int followed = 0; ; followed++) {
+            var answer = HttpProbeClient.get(url, headers, end);
+            var next = REDIRECTS.contains(answer.code()) ? answer.location() : null;
+            if (next == null) {
+                return answer.code();
+            }
+            var location = url.resolve(next);
+            if (!location.host().equals(first.host())) {
+                return answer.code();
+            }
+            if (followed == MOST_REDIRECTS - 1) {
+                throw new IOException("stopped after 10 redirects");
+            }
+            if (URI.create(next).isAbsolute()) {
+                headers.remove("Host");
+            }
+            url = location;
+        }
+    }
+
+    /** What a probe sends unless it says otherwise; names are given once, in any case. */
+    private static Map<String, String> headers(HTTPGetAction get) {
+        var headers = new LinkedHashMap<String, String>();
+        for (var header : get.getHttpHeaders()) {
+            var value = header.getValue() == null ? "" : header.getValue();
+            headers.merge(canonical(header.getName()), value, (a, b) -> a + ", " + b);
+        }
+        headers.putIfAbsent("User-Agent", "kube-probe/1.36");
+        headers.putIfAbsent("Accept", "*/*");
+        headers.put("Connection", "close");
+        return headers;
+    }
+
+    private static String canonical(String name) {
+        for (var known : new String[] {"Host", "User-Agent", "Accept", "Connection"}) {
+            if (known.equalsIgnoreCase(name)) {
+                return known;
+            }
+        }
+        return name;
+    }
+
+    private static HandlerResult verdict(int code, HttpUrl url) {
+        return code >= 200 && code < 400
+                ? HandlerResult.success("HTTP probe of %s: %d".formatted(url, code))
+                : HandlerResult.failure("HTTP probe failed with statuscode: " + code);
+    }
+
+    private static boolean isEmpty(@Nullable String text) {
+        return text == null || text.isEmpty();
+    }
+}

@@ -1,0 +1,58 @@
+package dev.kaptan.agent.handler;
+
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Where a probe asks.
+ *
+ * @param host a name or an address, IPv6 without brackets
+ * @param path with its query; what may not stand in a request is percent-encoded
+ */
+record HttpUrl(boolean https, String host, int port, String path) {
+
+    private static final String ENCODED = "\"<>\\^`{|}";
+
+    HttpUrl {
+        path = encoded(path.split("#", 2)[0]);
+    }
+
+    private static String encoded(String path) {
+        var text = new StringBuilder();
+        for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
+            if (b <= ' ' || b == 0x7f || ENCODED.indexOf(b) >= 0) {
+                text.append("%%%02X".formatted(b & 0xff));
+            } else {
+                text.append((char) b);
+            }
+        }
+        return text.toString();
+    }
+
+    /**
+     * @throws IllegalArgumentException if the location is no URL
+     */
+    HttpUrl resolve(String location) {
+        var next = URI.create(toString()).resolve(location);
+        boolean secure = "https".equalsIgnoreCase(next.getScheme());
+        var query = next.getRawQuery() == null ? "" : "?" + next.getRawQuery();
+        var name = next.getHost() == null ? "" : next.getHost().replaceAll("[\\[\\]]", "");
+        // Such as mailto:a@b has none.
+        var path = next.getRawPath() == null ? "" : next.getRawPath();
+        return new HttpUrl(
+                secure,
+                name,
+                next.getPort() >= 0 ? next.getPort() : secure ? 443 : 80,
+                (path.isEmpty() ? "/" : path) + query);
+    }
+
+    /** Host and port. */
+    String socket() {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    @Override
+    public String toString() {
+        return (https ? "https://" : "http://") + socket() + path;
+    }
+}

@@ -1,0 +1,227 @@
+package dev.kaptan.agent.image;
+
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.Image;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Records which credentials pulled each image, so that only Pods with those credentials use it
+ * without a pull (KEP-2535, policy {@code NeverVerifyPreloadedImages}). An image without a record
+ * was built or loaded locally, and every Pod may use it.
+ *
+ * <p>{@code pulled/ID} has one line for each grant. {@code pulling/} has an intent for each pull
+ * whose record is not written yet: the repository, then the IDs of the images that were there
+ * before. Agents that share an engine must run in one process and share the directory. Thread-safe;
+ * methods throw {@link UncheckedIOException} if the directory cannot be used.
+ */
+public final class ImagePullRecords {
+    private static final String ANONYMOUS = "anonymous";
+
+    /** Keeps one agent from pruning a record that another has just renewed. */
+    private static final ReentrantLock WRITING = new ReentrantLock();
+
+    /** The intents of this process's running pulls; all others were interrupted. */
+    private static final Set<Path> RUNNING = ConcurrentHashMap.newKeySet();
+
+    private final ContainerRuntime runtime;
+    private final Path pulled;
+    private final Path pulling;
+
+    public ImagePullRecords(ContainerRuntime runtime, Path directory) {
+        this.runtime = runtime;
+        this.pulled = directory.resolve("pulled");
+        this.pulling = directory.resolve("pulling");
+    }
+
+    /**
+     * Whether a Pod may use an image that is on the node.
+     *
+     * @param credentials of the Pod for the image; called only if the image is private
+     */
+    boolean allows(Image image, Supplier<List<PullCredential>> credentials) {
+        try {
+            recover();
+            // Intents first: a pull writes its record before it removes its intent.
+            boolean inFlight = false;
+            for (var file : list(pulling)) {
+                inFlight |= mayHaveBrought(read(file), image);
+            }
+            if (!Files.exists(record(image.id()))) {
+                return !inFlight;
+            }
+            var granted = read(record(image.id()));
+            return granted.contains(ANONYMOUS)
+                    || credentials.get().stream()
+                            .anyMatch(each -> !Collections.disjoint(granted, grants(image, each)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Pulls an image and records the credential that the registry accepted.
+     * @param credential null for an anonymous pull
+     * @param before the IDs of the images on the node
+     * @throws ContainerRuntimeException if the pull fails
+     */
+    Image pull(ImageName name, @Nullable PullCredential credential, Set<String> before) {
+        var intent = pulling.resolve(UUID.randomUUID().toString());
+        RUNNING.add(intent);
+        try {
+            recover();
+            prune(before);
+            append(intent, Stream.concat(Stream.of(name.repository()), before.stream()).toList());
+            var image = attempt(name, credential, intent);
+            if (!before.contains(image.id()) || Files.exists(record(image.id()))) {
+                grant(image, credential == null ? List.of(ANONYMOUS) : grants(image, credential));
+            }
+            Files.delete(intent);
+            return image;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            RUNNING.remove(intent);
+        }
+    }
+
+    /** Resolves the intent of a failed pull at once: users react by loading the image by hand. */
+    private Image attempt(ImageName name, @Nullable PullCredential credential, Path intent)
+            throws IOException {
+        try {
+            return runtime.pullImage(
+                    name.text(), credential == null ? null : credential.credentials());
+        } catch (ContainerRuntimeException failure) {
+            RUNNING.remove(intent);
+            recover();
+            throw failure;
+        }
+    }
+
+    /**
+     * An image that a failed or interrupted pull has left gets a record without grants. A local
+     * build of the same name differs in having no digest from the registry.
+     */
+    private void recover() throws IOException {
+        for (var file : list(pulling)) {
+            var intent = RUNNING.contains(file) ? List.<String>of() : read(file);
+            for (var image : intent.isEmpty() ? List.<Image>of() : runtime.images()) {
+                if (!intent.contains(image.id()) && isIn(intent.getFirst(), image.digests())) {
+                    grant(image, List.of());
+                }
+            }
+            if (!intent.isEmpty()) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    /** An engine may store an image a moment before its names. */
+    private static boolean mayHaveBrought(List<String> intent, Image image) {
+        var names = Stream.concat(image.tags().stream(), image.digests().stream()).toList();
+        return !intent.isEmpty()
+                && !intent.contains(image.id())
+                && (names.isEmpty() || isIn(intent.getFirst(), names));
+    }
+
+    private static boolean isIn(String repository, List<String> references) {
+        return references.stream()
+                .anyMatch(each -> new ImageName(each).repository().equals(repository));
+    }
+
+    private void grant(Image image, List<String> grants) throws IOException {
+        WRITING.lock();
+        try {
+            var file = record(image.id());
+            if (!Files.exists(file) || !read(file).containsAll(grants)) {
+                append(file, grants);
+            }
+        } finally {
+            WRITING.unlock();
+        }
+    }
+
+    /** Removes the records of images that are gone. */
+    private void prune(Set<String> present) throws IOException {
+        WRITING.lock();
+        try {
+            for (var file : list(pulled)) {
+                var id = file.getFileName().toString().replace('-', ':');
+                if (!present.contains(id)
+                        && id.matches("sha256:[0-9a-f]{64}")
+                        && runtime.image(id) == null) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } finally {
+            WRITING.unlock();
+        }
+    }
+
+    /** The same Secret after a rotation, or the same login in another Secret. */
+    private static List<String> grants(Image image, PullCredential credential) {
+        var login = credential.credentials();
+        var salted =
+                String.join(
+                        "\0",
+                        image.id(),
+                        login.serverAddress(),
+                        login.username(),
+                        login.password());
+        try {
+            var hash = MessageDigest.getInstance("SHA-256").digest(salted.getBytes(UTF_8));
+            return List.of(
+                    "secret " + credential.secret(), "login " + HexFormat.of().formatHex(hash));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    private Path record(String imageId) {
+        return pulled.resolve(imageId.replace(':', '-'));
+    }
+
+    private static void append(Path file, List<String> lines) throws IOException {
+        Files.createDirectories(file.resolveSibling(""));
+        Files.write(file, lines, CREATE, APPEND, SYNC);
+    }
+
+    private static List<String> read(Path file) throws IOException {
+        try {
+            return Files.readAllLines(file);
+        } catch (NoSuchFileException removed) {
+            return List.of();
+        }
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        try (var files = Files.list(directory)) {
+            return files.toList();
+        } catch (NoSuchFileException none) {
+            return List.of();
+        }
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Static Pods: read from files of the node, and shown in the API by mirrors. It never starts or
- * ends a container.
- */
-@NullMarked
-package dev.kaptan.agent.manifest;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,99 @@
+package dev.kaptan.agent.plan;
+
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.runtime.Sandbox;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Plans the next steps for one Pod. */
+public final class PodActionPlanner {
+
+    private PodActionPlanner() {}
+
+    public static PodPlan plan(PodSnapshot view) {
+        return switch (view.lifetime()) {
+            case PodLifecycleState.Deleted(var grace) -> PodTerminationPlanner.ofDeleted(view, grace);
+            case PodLifecycleState.Terminal(var grace) -> PodPlan.of(PodTerminationPlanner.stopAll(view, grace));
+            case PodLifecycleState.DeadlineExceeded(var grace) -> PodPlan.of(PodTerminationPlanner.stopAll(view, grace));
+            case PodLifecycleState.Evicted(var why) -> PodPlan.of(PodTerminationPlanner.stopAll(view, why.grace()));
+            case PodLifecycleState.Active runs -> running(view, runs);
+        };
+    }
+
+    private static PodPlan running(PodSnapshot view, PodLifecycleState.Active runs) {
+        var latest = view.observed().latestSandbox();
+        if (latest != null && usable(latest, view)) {
+            return inSandbox(view, latest, runs);
+        }
+        return freshSandbox(view, latest, runs);
+    }
+
+    /** A sandbox without an address cannot be joined by anybody. */
+    private static boolean usable(Sandbox sandbox, PodSnapshot view) {
+        return sandbox.running() && (PodAccessors.hostNetwork(view.pod()) || sandbox.ip() != null);
+    }
+
+    private static PodPlan ended(PodSnapshot view) {
+        return PodPlan.of(PodTerminationPlanner.stopAll(view, PodAccessors.grace(view.pod())));
+    }
+
+    private static PodPlan freshSandbox(
+            PodSnapshot view, @Nullable Sandbox lost, PodLifecycleState.Active runs) {
+        var containers = new ContainerActionPlanner(view, null);
+        if (forbidsAnotherSandbox(view, lost) || !hasWork(view) || !containers.addAll()) {
+            return ended(view);
+        }
+        var steps = new ArrayList<PodAction>();
+        if (lost != null) {
+            steps.add(new PodAction.AnnounceSandboxChange());
+            steps.addAll(PodTerminationPlanner.kill(view, PodAccessors.grace(view.pod())));
+        }
+        view.observed().sandboxes().forEach(old -> steps.add(new PodAction.StopSandbox(old.id())));
+        steps.add(new PodAction.PrepareVolumes());
+        steps.add(new PodAction.CreateSandbox(lost == null ? 0 : lost.attempt() + 1));
+        steps.addAll(containers.steps());
+        return new PodPlan(steps, containers.held(), containers.again(runs.endsAt()));
+    }
+
+    /** Sidecars and init containers alone are no reason for a sandbox. */
+    private static boolean hasWork(PodSnapshot view) {
+        return PodContainer.mains(view.pod()).stream()
+                .anyMatch(main ->
+                        !(ContainerDecision.of(main, view, null) instanceof ContainerDecision.NoAction));
+    }
+
+    /** A Pod that never restarts does not start over in a new sandbox. */
+    private static boolean forbidsAnotherSandbox(PodSnapshot view, @Nullable Sandbox lost) {
+        return lost != null
+                && "Never".equals(view.pod().getSpec().getRestartPolicy())
+                && !view.observed().containers().isEmpty();
+    }
+
+    private static PodPlan inSandbox(PodSnapshot view, Sandbox sandbox, PodLifecycleState.Active runs) {
+        var outdated = RestartAllRounds.end(view);
+        if (!outdated.isEmpty()) {
+            return PodPlan.of(outdated);
+        }
+        var containers = new ContainerActionPlanner(view, sandbox.id());
+        if (!containers.addAll()) {
+            return ended(view);
+        }
+        containers.addEphemerals();
+        var steps = new ArrayList<PodAction>(containers.steps());
+        if (steps.stream().anyMatch(PodAction.StartContainer.class::isInstance)) {
+            steps.addFirst(new PodAction.PrepareVolumes());
+        }
+        steps.addAll(DeadContainerCleanup.of(view));
+        steps.addAll(containers.resizes()); // last, as the kernel may refuse them
+        return new PodPlan(steps, containers.held(), containers.again(runs.endsAt()));
+    }
+
+    /** Plans the removal of what is left of a deleted Pod. */
+    public static List<PodAction> planOrphan(ObservedPod observed) {
+        return PodTerminationPlanner.ofOrphan(observed);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.kaptan.agent.plan;
+
+import dev.kaptan.agent.spec.ContainerLabels;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.spec.PodContainer.ContainerRole;
+import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.Sandbox;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Plans the end of a Pod: first its containers, then its sandbox. */
+final class PodTerminationPlanner {
+    private static final Duration ORPHAN_GRACE = Duration.ofSeconds(30);
+
+    private PodTerminationPlanner() {}
+
+    /** Everything ends; the object goes once nothing of the Pod runs. */
+    static PodPlan ofDeleted(PodSnapshot view, Duration grace) {
+        var steps = new ArrayList<>(stopAll(view, grace));
+        steps.add(new PodAction.DeletePodObject());
+        return PodPlan.of(steps);
+    }
+
+    /** Nothing may run any more; what ended stays, for its logs. */
+    static List<PodAction> stopAll(PodSnapshot view, Duration grace) {
+        var steps = new ArrayList<>(kill(view, grace));
+        view.observed().sandboxes().stream()
+                .filter(Sandbox::running)
+                .map(sandbox -> new PodAction.StopSandbox(sandbox.id()))
+                .forEach(steps::add);
+        return steps;
+    }
+
+    /** Main containers end first, then the sidecars in reverse order. */
+    static List<PodAction> kill(PodSnapshot view, Duration grace) {
+        var sidecars =
+                PodContainer.inits(view.pod()).stream()
+                        .filter(init -> init.role() == ContainerRole.SIDECAR)
+                        .map(PodContainer::name)
+                        .toList()
+                        .reversed();
+        var targets =
+                view.observed().running().stream()
+                        .map(c ->
+                                new PodAction.KillTarget(
+                                        c, grace, stopping(c), sidecars.indexOf(c.name()) + 1))
+                        .toList();
+        return targets.isEmpty() ? List.of() : List.of(new PodAction.KillContainers(targets));
+    }
+
+    private static String stopping(Container container) {
+        return "Stopping container " + container.name();
+    }
+
+    static List<PodAction> ofOrphan(ObservedPod observed) {
+        var steps = new ArrayList<PodAction>();
+        var targets =
+                observed.running().stream()
+                        .map(c -> new PodAction.KillTarget(c, orphanGrace(c), stopping(c)))
+                        .toList();
+        if (!targets.isEmpty()) {
+            steps.add(new PodAction.KillContainers(targets));
+        }
+        observed.sandboxes().forEach(sandbox -> steps.add(new PodAction.StopSandbox(sandbox.id())));
+        observed.containers().forEach(c -> steps.add(new PodAction.RemoveContainer(c.id())));
+        observed.sandboxes().forEach(sandbox -> steps.add(new PodAction.RemoveSandbox(sandbox.id())));
+        steps.add(new PodAction.RemoveVolumes());
+        return steps;
+    }
+
+    /** The grace period that the Pod had when its container was made. */
+    private static Duration orphanGrace(Container container) {
+        var seconds = container.labels().get(ContainerLabels.GRACE_SECONDS);
+        return seconds == null ? ORPHAN_GRACE : PodAccessors.grace(Long.parseLong(seconds));
+    }
+}

@@ -1,0 +1,116 @@
+package dev.kaptan.agent.portforward;
+
+import dev.kaptan.agent.remotecommand.ChannelProtocol;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * One connection with each port that the request names, by {@code v4.channel.k8s.io}: channel 2n
+ * carries the data of port n, channel 2n + 1 the words of a failure. Both begin with the port, in
+ * two bytes, the lower one first. There is no half-close.
+ */
+public final class WebSocketPortForwarder implements PortForwarder {
+
+    private final ChannelProtocol protocol;
+    private final MessageSink client;
+    private final Runnable ended;
+    private final ReentrantLock sending = new ReentrantLock();
+    private final List<ForwardedConnection> connections = new ArrayList<>();
+    private final AtomicInteger open;
+
+    private WebSocketPortForwarder(ChannelProtocol protocol, int ports, MessageSink client, Runnable ended) {
+        this.protocol = protocol;
+        this.client = client;
+        this.ended = ended;
+        this.open = new AtomicInteger(ports);
+    }
+
+    /**
+     * @param ended called when the last connection has ended
+     */
+    public static WebSocketPortForwarder start(
+            ChannelProtocol protocol,
+            List<Integer> ports,
+            PortDialer dialer,
+            MessageSink client,
+            Runnable ended,
+            ExecutorService threads)
+            throws IOException {
+        var forwards = new WebSocketPortForwarder(protocol, ports.size(), client, ended);
+        for (int port : ports) {
+            int channel = 2 * forwards.connections.size();
+            var bytes = new byte[] {(byte) port, (byte) (port >> 8)};
+            forwards.send(channel, bytes, bytes.length);
+            forwards.send(channel + 1, bytes, bytes.length);
+            forwards.connections.add(
+                    new ForwardedConnection(port, forwards.new ChannelPair(channel), threads));
+        }
+        forwards.connections.forEach(connection -> connection.start(dialer));
+        return forwards;
+    }
+
+    private void send(int channel, byte[] bytes, int length) throws IOException {
+        var frame = protocol.frame((byte) channel, bytes, length);
+        sending.lock();
+        try {
+            client.send(frame);
+        } finally {
+            sending.unlock();
+        }
+    }
+
+    @Override
+    public void received(ByteBuffer message) {
+        if (!message.hasRemaining()) {
+            return;
+        }
+        int channel = message.get() & 0xff;
+        var bytes = new byte[message.remaining()];
+        message.get(bytes);
+        if (channel % 2 == 0 && channel / 2 < connections.size()) {
+            connections.get(channel / 2).received(bytes);
+        }
+    }
+
+    @Override
+    public void close() {
+        connections.forEach(ForwardedConnection::abandon);
+    }
+
+    private final class ChannelPair implements ForwardedConnection.ClientEndpoint {
+        private final int data;
+
+        ChannelPair(int data) {
+            this.data = data;
+        }
+
+        @Override
+        public void answer(byte[] bytes, int length) throws IOException {
+            send(data, bytes, length);
+        }
+
+        @Override
+        public void end(@Nullable String failure) throws IOException {
+            try {
+                if (failure != null) {
+                    var words = failure.getBytes(UTF_8);
+                    send(data + 1, words, words.length);
+                }
+            } finally {
+                if (open.decrementAndGet() == 0) {
+                    ended.run();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package dev.kaptan.agent.reference;
+
+/** A Pod asks for something that is not there or makes no sense. The message is for its owner. */
+public final class PodConfigException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private PodConfigException(String message) {
+        super(message);
+    }
+
+    public static PodConfigException of(String message) {
+        return new PodConfigException(message);
+    }
+
+    public static PodConfigException notFound(String resource, String name) {
+        return new PodConfigException("%s \"%s\" not found".formatted(resource, name));
+    }
+
+    public static PodConfigException noKey(String key, String kind, String namespace, String name) {
+        return new PodConfigException(
+                "couldn't find key %s in %s %s/%s".formatted(key, kind, namespace, name));
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * The channel protocols of exec and attach, over WebSocket ({@code v4.channel.k8s.io}, {@code
- * v5.channel.k8s.io}) and over SPDY/3.1. It knows neither Pods nor HTTP.
- */
-@NullMarked
-package dev.kaptan.agent.remote;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,79 @@
+package dev.kaptan.agent.remotecommand;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+
+/** The subprotocols by which clients talk to commands, the newest first. */
+public enum ChannelProtocol {
+    V5("v5.channel.k8s.io", false, true),
+    V4("v4.channel.k8s.io", false, true),
+    V4_BASE64("v4.base64.channel.k8s.io", true, true),
+    PLAIN("channel.k8s.io", false, false),
+    PLAIN_BASE64("base64.channel.k8s.io", true, false);
+
+    private final String wire;
+    private final boolean base64;
+    private final boolean status;
+
+    ChannelProtocol(String wire, boolean base64, boolean status) {
+        this.wire = wire;
+        this.base64 = base64;
+        this.status = status;
+    }
+
+    public static String[] names() {
+        return Arrays.stream(values()).map(protocol -> protocol.wire).toArray(String[]::new);
+    }
+
+    /** The one agreed on; clients that offer none mean {@link #PLAIN}. */
+    public static ChannelProtocol of(@Nullable String name) {
+        return Arrays.stream(values())
+                .filter(protocol -> protocol.wire.equals(name))
+                .findFirst()
+                .orElse(PLAIN);
+    }
+
+    /** Whether messages are text: the channel as a digit, then base64. */
+    public boolean text() {
+        return base64;
+    }
+
+    /** Whether the error channel carries a Status; otherwise it has the words of a failure. */
+    boolean sendsStatus() {
+        return status;
+    }
+
+    /** One message: the number of the channel, then data. */
+    public ByteBuffer frame(byte channel, byte[] data, int length) {
+        if (!base64) {
+            return ByteBuffer.allocate(length + 1).put(channel).put(data, 0, length).flip();
+        }
+        var encoded = Base64.getEncoder().encode(Arrays.copyOf(data, length));
+        return ByteBuffer.allocate(encoded.length + 1)
+                .put((byte) ('0' + channel))
+                .put(encoded)
+                .flip();
+    }
+
+    /**
+     * The binary frame that a text message stands for.
+     *
+     * @throws IllegalArgumentException if it is no base64
+     */
+    public static ByteBuffer parse(String message) {
+        if (message.isEmpty()) {
+            return ByteBuffer.allocate(0);
+        }
+        var data =
+                Base64.getDecoder()
+                        .decode(message.substring(1).getBytes(StandardCharsets.ISO_8859_1));
+        return ByteBuffer.allocate(data.length + 1)
+                .put((byte) (message.charAt(0) - '0'))
+                .put(data)
+                .flip();
+    }
+}

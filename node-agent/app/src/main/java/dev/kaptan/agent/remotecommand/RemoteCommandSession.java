@@ -1,0 +1,116 @@
+package dev.kaptan.agent.remotecommand;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.StreamSession;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+
+/** Carries bytes between a client's channels and a command, until the command ends. */
+public final class RemoteCommandSession {
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteCommandSession.class);
+    private static final int CHUNK = 32 * 1024;
+
+    private final StreamSession session;
+    private final ExecChannels channels;
+    private final ExecutorService threads;
+
+    public RemoteCommandSession(StreamSession session, ExecChannels channels, ExecutorService threads) {
+        this.session = session;
+        this.channels = channels;
+        this.threads = threads;
+    }
+
+    /** Copies all output, then tells how the command ended. */
+    public void run() {
+        try (session) {
+            var stderr =
+                    threads.submit(() -> {
+                        copy(session.stderr(), ExecChannels.STDERR);
+                        return null;
+                    });
+            copy(session.stdout(), ExecChannels.STDOUT);
+            stderr.get();
+            tellExit();
+        } catch (IOException | ExecutionException gone) {
+            LOG.debug("the client of a stream left: {}", gone.getMessage());
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Clients take an end without a Status for a success. */
+    private void tellExit() throws IOException, InterruptedException {
+        try {
+            channels.exited(session.awaitExit());
+        } catch (ContainerRuntimeException e) {
+            channels.failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void copy(InputStream from, byte channel) throws IOException {
+        var buffer = new byte[CHUNK];
+        for (int read = from.read(buffer); read >= 0; read = from.read(buffer)) {
+            channels.send(channel, buffer, read);
+        }
+    }
+
+    /** Takes a frame of the client. */
+    public void received(ByteBuffer frame) throws IOException {
+        if (!frame.hasRemaining()) {
+            return;
+        }
+        byte channel = frame.get();
+        var data = new byte[frame.remaining()];
+        frame.get(data);
+        received(channel, data);
+    }
+
+    void received(byte channel, byte[] data) throws IOException {
+        switch (channel) {
+            case ExecChannels.STDIN -> {
+                session.stdin().write(data);
+                session.stdin().flush();
+            }
+            case ExecChannels.RESIZE -> resize(data);
+            case ExecChannels.CLOSE -> {
+                if (data.length == 1 && data[0] == ExecChannels.STDIN) {
+                    session.closeStdin();
+                }
+            }
+            default -> LOG.debug("frame on channel {} ignored", channel);
+        }
+    }
+
+    /** As JSON alone: short YAML can stand for more than the memory holds. */
+    static Map<?, ?> size(byte[] json) {
+        return JsonMapper.shared().readValue(json, Map.class);
+    }
+
+    private void resize(byte[] json) {
+        var size = size(json);
+        if (size.get("Width") instanceof Number width
+                && size.get("Height") instanceof Number height) {
+            session.resize(width.intValue(), height.intValue());
+        }
+    }
+
+    /** The client left. */
+    public void close() {
+        session.close();
+    }
+
+    /** Ends the command if it still runs. */
+    public void hangUp() {
+        session.hangUp();
+    }
+}

@@ -1,0 +1,46 @@
+package dev.kaptan.agent.remotecommand;
+
+import java.util.Arrays;
+import java.util.List;
+
+/** The protocols by which clients talk to commands over SPDY/3.1, the newest first. */
+public enum SpdyProtocol {
+    V4("v4.channel.k8s.io", true, true),
+    V3("v3.channel.k8s.io", true, false),
+    V2("v2.channel.k8s.io", false, false),
+    V1("channel.k8s.io", false, false);
+
+    private final String wire;
+    private final boolean resizes;
+    private final boolean status;
+
+    SpdyProtocol(String wire, boolean resizes, boolean status) {
+        this.wire = wire;
+        this.resizes = resizes;
+        this.status = status;
+    }
+
+    public static List<String> names() {
+        return Arrays.stream(values()).map(protocol -> protocol.wire).toList();
+    }
+
+    /**
+     * @throws IllegalArgumentException if there is none of that name
+     */
+    public static SpdyProtocol of(String name) {
+        return Arrays.stream(values())
+                .filter(protocol -> protocol.wire.equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no protocol is called " + name));
+    }
+
+    /** Whether clients open a stream for the size of their terminal. */
+    boolean resizes() {
+        return resizes;
+    }
+
+    /** Whether the error stream carries a Status; otherwise it has the words of a failure. */
+    boolean sendsStatus() {
+        return status;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.kaptan.agent.resize;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Properties;
+import java.util.function.Function;
+
+/** Keeps allocations over a restart of the agent: a file in the directory of each resized Pod. */
+public final class AllocationCheckpoints {
+    private final Function<String, Path> file;
+
+    /**
+     * @param file of a Pod, by its uid
+     */
+    public AllocationCheckpoints(Function<String, Path> file) {
+        this.file = file;
+    }
+
+    PodAllocation read(String uid) {
+        try {
+            var properties = new Properties();
+            properties.load(new StringReader(Files.readString(file.apply(uid))));
+            return PodAllocation.read(properties);
+        } catch (NoSuchFileException neverResized) {
+            return PodAllocation.NONE;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void write(String uid, PodAllocation allocation) {
+        var path = file.apply(uid);
+        var text = new StringWriter();
+        try {
+            allocation.write().store(text, null);
+            var fresh = path.resolveSibling(path.getFileName() + ".new");
+            Files.writeString(fresh, text.toString());
+            Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package dev.kaptan.agent.spec;
+
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * CPU and memory of a container: what may change while it runs (KEP-1287).
+ *
+ * @param amounts by {@code requests.cpu}, {@code requests.memory}, {@code limits.cpu} and {@code
+ *     limits.memory}, in the user's notation
+ */
+public record ResizableResources(SortedMap<String, String> amounts) {
+
+    public ResizableResources {
+        amounts = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(amounts));
+    }
+
+    public static ResizableResources of(PodContainer container) {
+        var resources = container.spec().getResources();
+        var amounts = new TreeMap<String, String>();
+        if (resources != null) {
+            add(amounts, "requests.", resources.getRequests());
+            add(amounts, "limits.", resources.getLimits());
+        }
+        return new ResizableResources(amounts);
+    }
+
+    private static void add(
+            Map<String, String> amounts, String prefix, @Nullable Map<String, Quantity> from) {
+        for (var name : new String[] {"cpu", "memory"}) {
+            var quantity = from == null ? null : from.get(name);
+            if (quantity != null) {
+                amounts.put(prefix + name, quantity.toString());
+            }
+        }
+    }
+
+    /** Reads {@link #text()}. */
+    public static ResizableResources parse(String text) {
+        return new ResizableResources(
+                Arrays.stream(text.split(","))
+                        .map(part -> part.split("=", 2))
+                        .filter(part -> part.length == 2)
+                        .collect(
+                                Collectors.toMap(
+                                        part -> part[0],
+                                        part -> part[1],
+                                        (a, b) -> b,
+                                        TreeMap::new)));
+    }
+
+    /** Such as {@code limits.cpu=1,requests.cpu=500m}; empty for a container without any. */
+    public String text() {
+        return amounts.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + entry.getValue())
+                .collect(Collectors.joining(","));
+    }
+
+    /** Whether both mean the same: {@code 0.1} is {@code 100m}. */
+    public boolean same(ResizableResources other) {
+        return amounts.equals(other.amounts)
+                || (!differs(other, "cpu") && !differs(other, "memory"));
+    }
+
+    /**
+     * @param resource {@code cpu} or {@code memory}
+     */
+    public boolean differs(ResizableResources other, String resource) {
+        return amount("requests." + resource) != other.amount("requests." + resource)
+                || amount("limits." + resource) != other.amount("limits." + resource);
+    }
+
+    /** In thousandths of a CPU, or in bytes; -1 where there is none. */
+    private long amount(String name) {
+        var text = amounts.get(name);
+        if (text == null) {
+            return -1;
+        }
+        var resource = name.substring(name.indexOf('.') + 1);
+        var amount = ResourceAmounts.of(Map.of(resource, new Quantity(text)));
+        return resource.equals("cpu") ? amount.cpuMillis() : amount.memoryBytes();
+    }
+
+    /** Bytes; -1 for no limit. */
+    public long memoryLimit() {
+        return amount("limits.memory");
+    }
+
+    /** The same resources with this CPU and memory. */
+    public ResourceRequirements in(@Nullable ResourceRequirements others) {
+        var changed = new ResourceRequirements();
+        changed.setClaims(others == null ? null : others.getClaims());
+        changed.setRequests(with("requests.", others == null ? null : others.getRequests()));
+        changed.setLimits(with("limits.", others == null ? null : others.getLimits()));
+        return changed;
+    }
+
+    private Map<String, Quantity> with(String prefix, @Nullable Map<String, Quantity> others) {
+        var all = others == null ? new HashMap<String, Quantity>() : new HashMap<>(others);
+        all.remove("cpu");
+        all.remove("memory");
+        amounts.forEach((name, amount) -> {
+            if (name.startsWith(prefix)) {
+                all.put(name.substring(prefix.length()), new Quantity(amount));
+            }
+        });
+        return all;
+    }
+}

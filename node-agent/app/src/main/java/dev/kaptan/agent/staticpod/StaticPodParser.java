@@ -1,0 +1,145 @@
+package dev.kaptan.agent.staticpod;
+
+import dev.kaptan.agent.spec.PodAccessors;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.client.utils.Serialization;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Makes the Pod of a file, as the kubelet completes it. */
+final class StaticPodParser {
+
+    private static final String HASH = "kubernetes.io/config.hash";
+
+    private StaticPodParser() {}
+
+    /**
+     * @param file its name, part of the Pod's identity
+     * @throws IllegalArgumentException if that is no Pod
+     */
+    static Pod read(String file, String text, String node) {
+        var pod = parse(text);
+        var hash = hash(node, file, text);
+        var meta = pod.getMetadata();
+        var annotations = new HashMap<String, String>();
+        if (meta.getAnnotations() != null) {
+            annotations.putAll(meta.getAnnotations());
+        }
+        annotations.put(HASH, hash);
+        annotations.put(PodAccessors.CONFIG_SOURCE, "file");
+        quantities(pod.getSpec()).forEach(StaticPodParser::check);
+        pod.getSpec().getContainers().forEach(StaticPodParser::copyLimits);
+        pod.getSpec().getInitContainers().forEach(StaticPodParser::copyLimits);
+        return new PodBuilder(pod)
+                .editMetadata()
+                .withName(meta.getName() + "-" + node)
+                .withNamespace(Objects.requireNonNullElse(meta.getNamespace(), "default"))
+                .withUid(hash)
+                .withGeneration(1L)
+                .withResourceVersion("0")
+                .withAnnotations(annotations)
+                .endMetadata()
+                .editSpec()
+                .withNodeName(node)
+                .addNewToleration()
+                .withOperator("Exists")
+                .withEffect("NoExecute")
+                .endToleration()
+                .endSpec()
+                .withStatus(null)
+                .build();
+    }
+
+    private static Pod parse(String text) {
+        Object object;
+        try {
+            object = Serialization.unmarshal(text);
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(rootCause(e), e);
+        }
+        if (!(object instanceof Pod pod)
+                || pod.getMetadata() == null
+                || pod.getMetadata().getName() == null
+                || pod.getSpec() == null
+                || pod.getSpec().getContainers().isEmpty()) {
+            throw new IllegalArgumentException("it must be a Pod with a name and containers");
+        }
+        return pod;
+    }
+
+    private static String rootCause(Throwable failure) {
+        var cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return String.valueOf(cause.getMessage());
+    }
+
+    /** All that the agent reckons with. */
+    private static Stream<Quantity> quantities(PodSpec spec) {
+        var ofVolumes =
+                spec.getVolumes().stream()
+                        .map(Volume::getEmptyDir)
+                        .filter(Objects::nonNull)
+                        .map(EmptyDirVolumeSource::getSizeLimit)
+                        .filter(Objects::nonNull);
+        var ofContainers =
+                Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
+                        .map(Container::getResources);
+        var ofResources =
+                Stream.concat(Stream.ofNullable(spec.getResources()), ofContainers)
+                        .filter(Objects::nonNull)
+                        .flatMap(each -> Stream.of(each.getRequests(), each.getLimits()));
+        return Stream.concat(
+                ofVolumes,
+                Stream.concat(Stream.ofNullable(spec.getOverhead()), ofResources)
+                        .filter(Objects::nonNull)
+                        .flatMap(amounts -> amounts.values().stream()));
+    }
+
+    /** The client only reads them when they are used, where one would fail all Pods. */
+    private static void check(Quantity quantity) {
+        try {
+            Quantity.getAmountInBytes(quantity);
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException("\"%s\" is no quantity".formatted(quantity), e);
+        }
+    }
+
+    /** What the API does for other Pods. */
+    private static void copyLimits(Container container) {
+        var resources = container.getResources();
+        if (resources != null && resources.getLimits() != null) {
+            Map<String, Quantity> requests = new HashMap<>(resources.getLimits());
+            if (resources.getRequests() != null) {
+                requests.putAll(resources.getRequests());
+            }
+            resources.setRequests(requests);
+        }
+    }
+
+    private static String hash(String node, String file, String text) {
+        try {
+            var digest = MessageDigest.getInstance("MD5"); // names a version, protects nothing
+            digest.update(
+                    "host:%s file:%s ".formatted(node, file).getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package dev.kaptan.agent.status;
+
+import dev.kaptan.agent.plan.ContainerStartFailure;
+import dev.kaptan.agent.plan.ObservedPod;
+import dev.kaptan.agent.plan.PodLifecycleState;
+import dev.kaptan.agent.plan.PodPlan;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.spec.PodContainer.ContainerRole;
+import dev.kaptan.client.meta.GoDuration;
+import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.ContainerState.Exited;
+import dev.kaptan.runtime.ContainerState.Running;
+
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+
+/** Makes the state of a container: waiting, running or terminated, in upstream's words. */
+final class ContainerStateGenerator {
+    private static final int KILLED = 137;
+
+    private final PodStatusInput input;
+
+    ContainerStateGenerator(PodStatusInput input) {
+        this.input = input;
+    }
+
+    static String id(Container container) {
+        return "docker://" + container.id();
+    }
+
+    ContainerState now(PodContainer container, @Nullable Container latest) {
+        var held = input.held(container.name());
+        if (held != null) {
+            return held(container, held);
+        }
+        if (latest != null && latest.state() instanceof Running(var startedAt)) {
+            return new ContainerStateBuilder()
+                    .withNewRunning()
+                    .withStartedAt(StatusTimestamps.seconds(startedAt))
+                    .endRunning()
+                    .build();
+        }
+        if (input.view().beginsAnew(latest)) {
+            return input.view().restartsAll()
+                    ? waiting(
+                            "RestartingAllContainers",
+                            "The container is removed because RestartAllContainers in place")
+                    : notStarted(container);
+        }
+        if (latest != null && latest.state() instanceof Exited) {
+            return ended(latest);
+        }
+        return endedUnseen() && hadItsTurn(container) ? unknown() : notStarted(container);
+    }
+
+    /** A held container shows its wait; how it ended becomes its last state. */
+    boolean waitsAfterExit(PodContainer container, List<Container> runs) {
+        return !runs.isEmpty()
+                && ObservedPod.exit(runs.getFirst()) != null
+                && (input.held(container.name()) != null
+                        || input.view().beginsAnew(runs.getFirst()));
+    }
+
+    ContainerState ended(Container container) {
+        var exit = (Exited) container.state();
+        return new ContainerStateBuilder()
+                .withNewTerminated()
+                .withContainerID(id(container))
+                .withExitCode(exit.exitCode())
+                .withSignal(exit.signal())
+                .withReason(reason(exit))
+                .withMessage(message(container, exit))
+                .withStartedAt(StatusTimestamps.seconds(exit.startedAt()))
+                .withFinishedAt(StatusTimestamps.seconds(exit.finishedAt()))
+                .endTerminated()
+                .build();
+    }
+
+    private static String reason(Exited exit) {
+        return switch (exit.cause()) {
+            case OUT_OF_MEMORY -> "OOMKilled";
+            case START_FAILED -> "StartError";
+            case ENDED -> exit.exitCode() == 0 ? "Completed" : "Error";
+        };
+    }
+
+    private @Nullable String message(Container container, Exited exit) {
+        var written = input.messages().get(container.id());
+        if (written != null && !written.isEmpty()) {
+            return written;
+        }
+        return exit.message().isEmpty() ? null : exit.message();
+    }
+
+    private ContainerState held(PodContainer container, PodPlan.BackedOffContainer held) {
+        var failure = input.view().failures().get(container.name());
+        if (failure == null) {
+            return waiting(
+                    "CrashLoopBackOff",
+                    "back-off %s restarting failed container=%s pod=%s"
+                            .formatted(
+                                    GoDuration.format(held.backOff().delay()),
+                                    container.name(),
+                                    PodAccessors.format(input.view().pod())));
+        }
+        return failure.showsBackOff(input.view().now())
+                ? waiting("ImagePullBackOff", pullBackOff(failure))
+                : waiting(failure.reason(), failure.message());
+    }
+
+    private static String pullBackOff(ContainerStartFailure failure) {
+        return "Back-off pulling image \"%s\": %s: %s"
+                .formatted(failure.image(), failure.reason(), failure.message());
+    }
+
+    private ContainerState notStarted(PodContainer container) {
+        boolean isInit = container.role() == ContainerRole.INIT || container.role() == ContainerRole.SIDECAR;
+        boolean afterInit = !isInit && !input.view().pod().getSpec().getInitContainers().isEmpty();
+        return waiting(afterInit || isInit ? "PodInitializing" : "ContainerCreating", null);
+    }
+
+    /** The Pod has ended without an observed end of this container. */
+    private boolean endedUnseen() {
+        return !(input.view().lifetime() instanceof PodLifecycleState.Active)
+                && !input.view().observed().runsAnything();
+    }
+
+    /** A container behind an init container that never succeeded cannot have run. */
+    private boolean hadItsTurn(PodContainer container) {
+        return PodContainer.inits(input.view().pod()).stream()
+                .takeWhile(init -> !init.name().equals(container.name()))
+                .filter(init -> init.role() == ContainerRole.INIT)
+                .allMatch(this::hasSucceeded);
+    }
+
+    /** By the engine's word, or by the Pod's status where the engine has forgotten it. */
+    private boolean hasSucceeded(PodContainer init) {
+        var exit = ObservedPod.exit(input.view().observed().latest(init.name()));
+        if (exit != null) {
+            return exit.exitCode() == 0;
+        }
+        return PodAccessors.status(input.view().pod(), init.name())
+                .map(status -> status.getState() == null ? null : status.getState().getTerminated())
+                .filter(end -> Objects.equals(end.getExitCode(), 0))
+                .isPresent();
+    }
+
+    private static ContainerState unknown() {
+        return new ContainerStateBuilder()
+                .withNewTerminated()
+                .withExitCode(KILLED)
+                .withReason("ContainerStatusUnknown")
+                .withMessage("The container could not be located when the pod was terminated")
+                .endTerminated()
+                .build();
+    }
+
+    private static ContainerState waiting(String reason, @Nullable String message) {
+        return new ContainerStateBuilder()
+                .withNewWaiting()
+                .withReason(reason)
+                .withMessage(message)
+                .endWaiting()
+                .build();
+    }
+}

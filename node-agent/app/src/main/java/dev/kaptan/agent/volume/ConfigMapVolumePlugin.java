@@ -1,0 +1,40 @@
+package dev.kaptan.agent.volume;
+
+import io.fabric8.kubernetes.api.model.Volume;
+
+import java.util.List;
+
+/** {@code configMap}: a file for each key. */
+final class ConfigMapVolumePlugin extends AtomicWriterVolumePlugin {
+
+    ConfigMapVolumePlugin(PodDirectories directories) {
+        super(directories);
+    }
+
+    @Override
+    public String directory() {
+        return "kubernetes.io~configmap";
+    }
+
+    @Override
+    public boolean handles(Volume volume) {
+        return volume.getConfigMap() != null;
+    }
+
+    @Override
+    List<VolumeFile> files(VolumeSetupContext setup) {
+        var source = setup.volume().getConfigMap();
+        return setup.sources()
+                .configMap(
+                        new ConfigFileSources.KeySelection(
+                                source.getName(),
+                                source.getItems(),
+                                source.getOptional(),
+                                mode(source.getDefaultMode())));
+    }
+
+    @Override
+    public List<String> sourceVersions(ConfigFileSources sources, Volume volume) {
+        return List.of(sources.configMapVersion(volume.getConfigMap().getName()));
+    }
+}

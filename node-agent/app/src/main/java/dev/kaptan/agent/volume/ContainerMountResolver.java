@@ -1,0 +1,153 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.agent.environment.VariableExpansion;
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.runtime.Device;
+import dev.kaptan.runtime.Mount;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeDevice;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Says what is mounted where in a container: its volumes, then the agent's own files; and which
+ * volumes are devices in it.
+ */
+public final class ContainerMountResolver {
+    private static final String DEFAULT_TERMINATION_LOG = "/dev/termination-log";
+
+    private final VolumeManager volumes;
+    private final PodDirectories directories;
+    private final ManagedPodFiles files;
+    private final RecursiveReadOnlyResolver recursion;
+
+    public ContainerMountResolver(
+            VolumeManager volumes,
+            PodDirectories directories,
+            ManagedPodFiles files,
+            RecursiveReadOnlyResolver recursion) {
+        this.recursion = recursion;
+        this.volumes = volumes;
+        this.directories = directories;
+        this.files = files;
+    }
+
+    /**
+     * The container's {@code volumeMounts} in their order, then others.
+     * @param env of the container, for {@code subPathExpr}
+     * @throws PodConfigException for a mount that cannot be made as it is asked for
+     */
+    public List<Mount> of(Pod pod, PodContainer container, int attempt, Map<String, String> env) {
+        var uid = PodAccessors.uid(pod);
+        var mounts = new ArrayList<Mount>();
+        for (var mount : container.spec().getVolumeMounts()) {
+            var subPath =
+                    directories.subPath(uid, mount.getName(), container.name(), mounts.size());
+            mounts.add(mount(pod, mount, env, subPath));
+        }
+        addOwn(pod, mounts);
+        var path = container.spec().getTerminationMessagePath();
+        mounts.add(
+                Mount.readWrite(
+                        files.terminationLog(pod, container.name(), attempt).toString(),
+                        path == null || path.isEmpty() ? DEFAULT_TERMINATION_LOG : path));
+        return mounts;
+    }
+
+    /** The volumes that a container gets as devices. */
+    public List<Device> devices(Pod pod, PodContainer container) {
+        return container.spec().getVolumeDevices().stream()
+                .map(device -> device(pod, device))
+                .toList();
+    }
+
+    private Device device(Pod pod, VolumeDevice device) {
+        var volume = volume(pod, device.getName());
+        return new Device.DeviceNode(
+                volumes.path(pod, volume).toString(),
+                absolute(device.getDevicePath()),
+                volumes.readOnly(volume) ? "r" : Device.DeviceNode.EVERYTHING);
+    }
+
+    private static String absolute(String path) {
+        return path.startsWith("/") ? path : "/" + path;
+    }
+
+    private Mount mount(Pod pod, VolumeMount mount, Map<String, String> env, Path target) {
+        var volume = volume(pod, mount.getName());
+        boolean readOnly = volumes.readOnly(volume);
+        boolean mayMake = volume.getImage() == null; // even in a ConfigMap, as the kubelet does
+        var path = part(volumes.path(pod, volume), subPath(mount, env), target, mayMake);
+        return new Mount(
+                path.toString(),
+                absolute(mount.getMountPath()),
+                Boolean.TRUE.equals(mount.getReadOnly()) || readOnly,
+                propagation(mount),
+                recursion.of(pod, mount));
+    }
+
+    private static Volume volume(Pod pod, String name) {
+        return pod.getSpec().getVolumes().stream()
+                .filter(volume -> volume.getName().equals(name))
+                .findFirst()
+                .orElseThrow(() -> PodConfigException.of("volume \"" + name + "\" not found"));
+    }
+
+    private static @Nullable String subPath(VolumeMount mount, Map<String, String> env) {
+        if (mount.getSubPathExpr() == null || mount.getSubPathExpr().isEmpty()) {
+            return mount.getSubPath();
+        }
+        var expanded = VariableExpansion.expand(mount.getSubPathExpr(), env);
+        if (expanded.contains("$(")) {
+            throw PodConfigException.of(
+                    "subPathExpr \"%s\" names a variable that is not set"
+                            .formatted(mount.getSubPathExpr()));
+        }
+        return expanded;
+    }
+
+    private static Path part(Path volume, @Nullable String subPath, Path target, boolean mayMake) {
+        if (subPath == null || subPath.isEmpty()) {
+            return volume;
+        }
+        try {
+            return SubPathMounter.of(volume, subPath, target, mayMake);
+        } catch (IOException e) {
+            throw PodConfigException.of(
+                    "failed to prepare subPath \"%s\": %s".formatted(subPath, e.getMessage()));
+        }
+    }
+
+    private static Mount.Propagation propagation(VolumeMount mount) {
+        return switch (mount.getMountPropagation() == null ? "None" : mount.getMountPropagation()) {
+            case "HostToContainer" -> Mount.Propagation.HOST_TO_CONTAINER;
+            case "Bidirectional" -> Mount.Propagation.BIDIRECTIONAL;
+            default -> Mount.Propagation.NONE;
+        };
+    }
+
+    /** The Pod's own volumes win over the agent's files. */
+    private void addOwn(Pod pod, List<Mount> mounts) {
+        var uid = PodAccessors.uid(pod);
+        add(mounts, Mount.readWrite(directories.hosts(uid).toString(), "/etc/hosts"));
+        add(mounts, Mount.readWrite(directories.resolvConf(uid).toString(), "/etc/resolv.conf"));
+        add(mounts, Mount.readWrite(directories.hostname(uid).toString(), "/etc/hostname"));
+    }
+
+    private static void add(List<Mount> mounts, Mount own) {
+        if (mounts.stream().noneMatch(m -> m.containerPath().equals(own.containerPath()))) {
+            mounts.add(own);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.kaptan.agent.volume;
+
+import io.fabric8.kubernetes.api.model.Volume;
+
+import java.util.List;
+
+/** {@code downwardAPI}: a file for each field of the Pod. */
+final class DownwardApiVolumePlugin extends AtomicWriterVolumePlugin {
+    private final DownwardApiFiles fields;
+
+    DownwardApiVolumePlugin(PodDirectories directories, DownwardApiFiles fields) {
+        super(directories);
+        this.fields = fields;
+    }
+
+    @Override
+    public String directory() {
+        return "kubernetes.io~downward-api";
+    }
+
+    @Override
+    public boolean handles(Volume volume) {
+        return volume.getDownwardAPI() != null;
+    }
+
+    @Override
+    List<VolumeFile> files(VolumeSetupContext setup) {
+        var source = setup.volume().getDownwardAPI();
+        return fields.of(setup, source.getItems(), mode(source.getDefaultMode()));
+    }
+}

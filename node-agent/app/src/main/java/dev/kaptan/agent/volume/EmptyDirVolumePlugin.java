@@ -1,0 +1,87 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.runtime.host.HostMounts;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** {@code emptyDir}: a directory, on disk or in memory, that goes with its Pod. */
+final class EmptyDirVolumePlugin implements VolumePlugin {
+    private static final int MODE = 0777;
+    private static final String ON_DISK = "disk";
+    private static final String IN_MEMORY = "memory";
+
+    private final PodDirectories directories;
+
+    EmptyDirVolumePlugin(PodDirectories directories) {
+        this.directories = directories;
+    }
+
+    @Override
+    public String directory() {
+        return "kubernetes.io~empty-dir";
+    }
+
+    @Override
+    public boolean handles(Volume volume) {
+        return volume.getEmptyDir() != null;
+    }
+
+    /** Made once: what containers did to it since stays, the rights of its files included. */
+    @Override
+    public void prepare(VolumeSetupContext setup) throws IOException {
+        var path = path(setup.pod(), setup.volume());
+        var ready = directories.ready(setup.uid(), directory(), setup.volume().getName());
+        if (Files.exists(ready) && (Files.readString(ready).equals(ON_DISK) || HostMounts.has(path))) {
+            return;
+        }
+        Files.createDirectories(path);
+        boolean onDisk = isOnDisk(setup, path);
+        AtomicWriter.setMode(path, MODE);
+        var group = FsGroup.of(setup.pod());
+        if (group != null) {
+            group.letWrite(path);
+        }
+        Files.createDirectories(ready.getParent());
+        Files.writeString(ready, onDisk ? ON_DISK : IN_MEMORY);
+    }
+
+    private static boolean isOnDisk(VolumeSetupContext setup, Path path) throws IOException {
+        var medium = Objects.requireNonNullElse(setup.volume().getEmptyDir().getMedium(), "");
+        if (medium.startsWith(HugePageMount.MEDIUM)) {
+            HugePageMount.mount(setup.pod(), medium, limit(setup.volume()), path);
+            return false;
+        }
+        return !medium.equals("Memory") || !inMemory(setup, path);
+    }
+
+    private static boolean inMemory(VolumeSetupContext setup, Path path) throws IOException {
+        var failure = Tmpfs.mount(path, limit(setup.volume()));
+        if (failure != null) {
+            setup.warnings()
+                    .add(
+                            "volume \"%s\" lies on disk, not in memory: %s"
+                                    .formatted(setup.volume().getName(), failure));
+        }
+        return failure == null;
+    }
+
+    private static @Nullable Long limit(Volume volume) {
+        var limit = volume.getEmptyDir().getSizeLimit();
+        return limit == null ? null : Quantity.getAmountInBytes(limit).longValue();
+    }
+
+    @Override
+    public Path path(Pod pod, Volume volume) {
+        return directories.volume(PodAccessors.uid(pod), directory(), volume.getName());
+    }
+}

@@ -1,0 +1,21 @@
+package dev.kaptan.agent.volume;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** {@code hostPath} as a PersistentVolume, which nobody but its path ties to a node. */
+final class HostPathPersistentVolumePlugin implements PersistentVolumePlugin {
+
+    @Override
+    public boolean handles(PersistentVolumeSpec spec) {
+        return spec.getHostPath() != null;
+    }
+
+    @Override
+    public Path prepare(BoundClaim claimed) throws IOException {
+        var source = claimed.spec().getHostPath();
+        return HostPathTypeChecker.prepare(Path.of(source.getPath()), source.getType());
+    }
+}

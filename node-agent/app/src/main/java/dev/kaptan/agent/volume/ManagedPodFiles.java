@@ -1,0 +1,78 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.agent.spec.PodAccessors;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Writes the files that are mounted into every container of a Pod, as the kubelet does. */
+public final class ManagedPodFiles {
+    private final PodDirectories directories;
+    private final Path hostEtc;
+    private final Supplier<ClusterDns> dns;
+
+    /**
+     * @param hostEtc the node's own {@code /etc}
+     * @param dns asked for each Pod: a host's own server may come and go
+     */
+    public ManagedPodFiles(PodDirectories directories, Path hostEtc, Supplier<ClusterDns> dns) {
+        this.dns = dns;
+        this.directories = directories;
+        this.hostEtc = hostEtc;
+    }
+
+    /**
+     * Returns what users should know of DNS settings that do not fit into the file.
+     *
+     * @param hostname of the Pod, without its domain
+     * @param ip null with the host's network
+     */
+    public List<String> write(Pod pod, String hostname, @Nullable String ip) {
+        var uid = PodAccessors.uid(pod);
+        try {
+            Files.createDirectories(directories.of(uid));
+            Files.writeString(directories.hosts(uid), hosts(pod, hostname, ip));
+            var wanted = ResolvConf.of(pod, readHost("resolv.conf"), dns.get());
+            var fitting = wanted.limited();
+            Files.writeString(directories.resolvConf(uid), fitting.text());
+            Files.writeString(directories.hostname(uid), hostname + "\n");
+            return fitting.omissions(wanted);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String hosts(Pod pod, String hostname, @Nullable String ip) throws IOException {
+        return PodAccessors.hostNetwork(pod) || ip == null
+                ? HostsFile.ofHost(readHost("hosts"), pod)
+                : HostsFile.ofPod(pod, hostname, ip, dns.get().domain());
+    }
+
+    private String readHost(String name) throws IOException {
+        var file = hostEtc.resolve(name);
+        return Files.exists(file) ? Files.readString(file) : "";
+    }
+
+    /** Creates an empty, world-writable file for the termination message of a run. */
+    public Path terminationLog(Pod pod, String container, int attempt) {
+        var file = directories.terminationLog(PodAccessors.uid(pod), container, attempt);
+        try {
+            Files.createDirectories(file.getParent());
+            if (!Files.exists(file)) {
+                Files.createFile(file);
+                AtomicWriter.setMode(file, 0666);
+            }
+            return file;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

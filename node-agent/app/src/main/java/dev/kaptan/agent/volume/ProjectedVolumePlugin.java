@@ -1,0 +1,108 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.agent.reference.PodConfigException;
+
+import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeProjection;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** {@code projected}: files of several sources in one directory, tokens among them. */
+final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
+    private static final int TOKEN_MODE = 0600;
+    private static final long DEFAULT_TOKEN_SECONDS = 3600;
+
+    private final DownwardApiFiles fields;
+    private final TokenCache tokens;
+
+    ProjectedVolumePlugin(PodDirectories directories, DownwardApiFiles fields, TokenCache tokens) {
+        super(directories);
+        this.fields = fields;
+        this.tokens = tokens;
+    }
+
+    @Override
+    public String directory() {
+        return "kubernetes.io~projected";
+    }
+
+    @Override
+    public boolean handles(Volume volume) {
+        return volume.getProjected() != null;
+    }
+
+    @Override
+    List<VolumeFile> files(VolumeSetupContext setup) {
+        var projected = setup.volume().getProjected();
+        int mode = mode(projected.getDefaultMode());
+        var files = new ArrayList<VolumeFile>();
+        long bytes = 0;
+        for (var source : projected.getSources()) {
+            var more = files(setup, source, mode);
+            bytes = VolumeFile.added(bytes, more);
+            files.addAll(more);
+        }
+        return files;
+    }
+
+    private List<VolumeFile> files(VolumeSetupContext setup, VolumeProjection source, int mode) {
+        if (source.getServiceAccountToken() != null) {
+            return List.of(token(setup, source.getServiceAccountToken(), mode));
+        }
+        if (source.getConfigMap() != null) {
+            var map = source.getConfigMap();
+            return setup.sources()
+                    .configMap(
+                            new ConfigFileSources.KeySelection(
+                                    map.getName(), map.getItems(), map.getOptional(), mode));
+        }
+        if (source.getSecret() != null) {
+            var secret = source.getSecret();
+            return setup.sources()
+                    .secret(
+                            new ConfigFileSources.KeySelection(
+                                    secret.getName(),
+                                    secret.getItems(),
+                                    secret.getOptional(),
+                                    mode));
+        }
+        if (source.getDownwardAPI() != null) {
+            return fields.of(setup, source.getDownwardAPI().getItems(), mode);
+        }
+        throw PodConfigException.of("this source of a projected volume is not supported by this node");
+    }
+
+    /**
+     * If all containers run as one user, the token belongs to that user. If user or group is known,
+     * only they can read it, whatever the volume's mode is (kubernetes/kubernetes#82573).
+     */
+    private VolumeFile token(VolumeSetupContext setup, ServiceAccountTokenProjection source, int mode) {
+        long seconds =
+                Objects.requireNonNullElse(source.getExpirationSeconds(), DEFAULT_TOKEN_SECONDS);
+        var owner = PodUser.of(setup.pod());
+        var token = tokens.request(setup.pod(), source.getAudience(), seconds).value();
+        return new VolumeFile(
+                source.getPath(),
+                token.getBytes(StandardCharsets.UTF_8),
+                owner == null && FsGroup.of(setup.pod()) == null ? mode : TOKEN_MODE,
+                owner);
+    }
+
+    @Override
+    public List<String> sourceVersions(ConfigFileSources sources, Volume volume) {
+        var versions = new ArrayList<String>();
+        for (var source : volume.getProjected().getSources()) {
+            if (source.getConfigMap() != null) {
+                versions.add(sources.configMapVersion(source.getConfigMap().getName()));
+            }
+            if (source.getSecret() != null) {
+                versions.add(sources.secretVersion(source.getSecret().getName()));
+            }
+        }
+        return versions;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.kaptan.agent.volume;
+
+import io.fabric8.kubernetes.api.model.Volume;
+
+import java.io.IOException;
+import java.util.List;
+
+/** {@code secret}: a file for each key, in memory where the agent may mount. */
+final class SecretVolumePlugin extends AtomicWriterVolumePlugin {
+
+    SecretVolumePlugin(PodDirectories directories) {
+        super(directories);
+    }
+
+    @Override
+    public String directory() {
+        return "kubernetes.io~secret";
+    }
+
+    @Override
+    public boolean handles(Volume volume) {
+        return volume.getSecret() != null;
+    }
+
+    @Override
+    public void prepare(VolumeSetupContext setup) throws IOException {
+        var path = path(setup.pod(), setup.volume());
+        var files = files(setup);
+        Tmpfs.mount(path, null); // where it cannot be, the directory's own rights must do
+        new AtomicWriter(path).write(files, FsGroup.of(setup.pod()));
+    }
+
+    @Override
+    List<VolumeFile> files(VolumeSetupContext setup) {
+        var source = setup.volume().getSecret();
+        return setup.sources()
+                .secret(
+                        new ConfigFileSources.KeySelection(
+                                source.getSecretName(),
+                                source.getItems(),
+                                source.getOptional(),
+                                mode(source.getDefaultMode())));
+    }
+
+    @Override
+    public List<String> sourceVersions(ConfigFileSources sources, Volume volume) {
+        return List.of(sources.secretVersion(volume.getSecret().getSecretName()));
+    }
+}

@@ -1,0 +1,48 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.agent.csi.CsiMounter;
+import dev.kaptan.agent.reference.PersistentVolumeReader;
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.reference.ResourceFieldResolver;
+
+import io.fabric8.kubernetes.api.model.Volume;
+
+import java.util.List;
+
+/** The types of volumes that this agent makes. */
+final class VolumePluginRegistry {
+    private final List<VolumePlugin> all;
+
+    VolumePluginRegistry(
+            PodDirectories directories,
+            ResourceFieldResolver resources,
+            TokenCache tokens,
+            PersistentVolumeReader claims,
+            CsiMounter drivers,
+            ImageVolumeStore images) {
+        var fields = new DownwardApiFiles(resources);
+        all =
+                List.of(
+                        new EmptyDirVolumePlugin(directories),
+                        new HostPathVolumePlugin(drivers.directory()),
+                        new ConfigMapVolumePlugin(directories),
+                        new SecretVolumePlugin(directories),
+                        new DownwardApiVolumePlugin(directories, fields),
+                        new ProjectedVolumePlugin(directories, fields, tokens),
+                        new NfsVolumePlugin(directories),
+                        new CsiInlineVolumePlugin(drivers),
+                        new ImageVolumePlugin(images),
+                        new PvcVolumePlugin(directories, claims, drivers));
+    }
+
+    /**
+     * @throws PodConfigException for a type that this agent does not know
+     */
+    VolumePlugin of(Volume volume) {
+        return all.stream()
+                .filter(plugin -> plugin.handles(volume))
+                .findFirst()
+                .orElseThrow(() ->
+                        PodConfigException.of("volumes of this type are not supported by this node"));
+    }
+}

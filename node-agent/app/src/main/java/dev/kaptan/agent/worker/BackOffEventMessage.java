@@ -1,0 +1,25 @@
+package dev.kaptan.agent.worker;
+
+import dev.kaptan.agent.plan.ContainerStartFailure;
+import dev.kaptan.agent.plan.PodPlan;
+import dev.kaptan.agent.spec.PodAccessors;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+/** What a {@code BackOff} event says. */
+final class BackOffEventMessage {
+
+    private BackOffEventMessage() {}
+
+    /** Empty if the wait is not worth an event: the failure itself was told already. */
+    static String of(Pod pod, PodPlan.BackedOffContainer held, PodWorkerState memory) {
+        var failure = memory.failures().get(held.container());
+        if (failure == null) {
+            return "Back-off restarting failed container %s in pod %s"
+                    .formatted(held.container(), PodAccessors.format(pod));
+        }
+        return failure.reason().equals(ContainerStartFailure.IMAGE_PULL)
+                ? "Back-off pulling image \"%s\"".formatted(failure.image())
+                : "";
+    }
+}

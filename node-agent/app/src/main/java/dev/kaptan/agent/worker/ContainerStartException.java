@@ -1,0 +1,30 @@
+package dev.kaptan.agent.worker;
+
+/** A container could not be started; the worker remembers it and tries again later. */
+final class ContainerStartException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String reason;
+    private final String image;
+
+    ContainerStartException(String reason, String message) {
+        this(reason, message, "");
+    }
+
+    /**
+     * @param image that could not be pulled
+     */
+    ContainerStartException(String reason, String message, String image) {
+        super(message);
+        this.reason = reason;
+        this.image = image;
+    }
+
+    String image() {
+        return image;
+    }
+
+    String reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,178 @@
+package dev.kaptan.agent.worker;
+
+import dev.kaptan.agent.container.ContainerSpecFactory;
+import dev.kaptan.agent.device.DraManager;
+import dev.kaptan.agent.environment.EnvironmentResolver;
+import dev.kaptan.agent.handler.HandlerTarget;
+import dev.kaptan.agent.image.ImagePullException;
+import dev.kaptan.agent.image.ImagePuller;
+import dev.kaptan.agent.plan.PodAction;
+import dev.kaptan.agent.reference.PodAddresses;
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.volume.ContainerMountResolver;
+import dev.kaptan.agent.volume.ImageVolumeStore;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.Sandbox;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/** Starts one container in a sandbox, and tells users about it. */
+public final class ContainerStarter {
+    private final ContainerRuntime runtime;
+    private final ImagePuller images;
+    private final ImageVolumeStore imageVolumes;
+    private final EnvironmentResolver environment;
+    private final ServiceEnvSource services;
+    private final ContainerMountResolver mounts;
+    private final ContainerSpecFactory specs;
+    private final DraManager devices;
+    private final LifecycleHookRunner hooks;
+    private final PodEvents events;
+    private final String hostIp;
+
+    public ContainerStarter(
+            ContainerRuntime runtime,
+            ImagePuller images,
+            ImageVolumeStore imageVolumes,
+            EnvironmentResolver environment,
+            ServiceEnvSource services,
+            ContainerMountResolver mounts,
+            ContainerSpecFactory specs,
+            DraManager devices,
+            LifecycleHookRunner hooks,
+            PodEvents events,
+            String hostIp) {
+        this.runtime = runtime;
+        this.images = images;
+        this.imageVolumes = imageVolumes;
+        this.environment = environment;
+        this.services = services;
+        this.mounts = mounts;
+        this.specs = specs;
+        this.devices = devices;
+        this.hooks = hooks;
+        this.events = events;
+        this.hostIp = hostIp;
+    }
+
+    /**
+     * @param target id of the container whose processes it shares, or null
+     * @throws ContainerStartException with the waiting reason, if it could not be started
+     */
+    void start(
+            Pod pod,
+            PodContainer container,
+            PodAction.StartContainer step,
+            Sandbox sandbox,
+            @Nullable String target) {
+        var image =
+                brought(
+                        pod,
+                        container,
+                        container.image(),
+                        events -> images.ensure(pod, container, events));
+        for (var volume : ImageVolumeStore.of(pod, container)) {
+            brought(
+                    pod,
+                    container,
+                    volume.getImage().getReference(),
+                    events -> {
+                        imageVolumes.ensure(pod, volume, events);
+                        return image;
+                    });
+        }
+        var spec = specOf(pod, container, step, sandbox, image).sharingProcessesOf(target);
+        var id = create(pod, container, sandbox, spec);
+        events.normal(pod, container.name(), "Created", "Container created");
+        try {
+            runtime.startContainer(id);
+        } catch (ContainerRuntimeException failure) {
+            throw failed(pod, container, "RunContainerError", failure.getMessage());
+        }
+        events.normal(pod, container.name(), "Started", "Container started");
+        if (!hooks.postStart(pod, new HandlerTarget(container, id, address(sandbox)))) {
+            runtime.stopContainer(id, PodAccessors.grace(pod));
+            throw new ContainerStartException("PostStartHookError", "PostStartHook failed");
+        }
+    }
+
+    private Image brought(
+            Pod pod,
+            PodContainer container,
+            @Nullable String reference,
+            Function<BiConsumer<String, String>, Image> bring) {
+        try {
+            return bring.apply(
+                    (reason, message) -> events.normal(pod, container.name(), reason, message));
+        } catch (ImagePullException e) {
+            var message = String.valueOf(e.getMessage());
+            events.warning(pod, container.name(), eventOf(e), eventText(reference, e, message));
+            events.warning(pod, container.name(), "Failed", "Error: " + e.reason());
+            throw new ContainerStartException(e.reason(), message, String.valueOf(reference));
+        }
+    }
+
+    private static String eventOf(ImagePullException e) {
+        return switch (e.reason()) {
+            case "ErrImageNeverPull" -> "ErrImageNeverPull";
+            case "InvalidImageName" -> "InspectFailed";
+            default -> "Failed";
+        };
+    }
+
+    private static String eventText(@Nullable String reference, ImagePullException e, String message) {
+        return e.reason().equals("ErrImagePull")
+                ? "Failed to pull image \"%s\": %s".formatted(reference, message)
+                : message;
+    }
+
+    private ContainerSpec specOf(
+            Pod pod, PodContainer container, PodAction.StartContainer step, Sandbox sandbox, Image image) {
+        try {
+            var addresses = new PodAddresses(hostIp, address(sandbox));
+            var env = environment.of(pod, container, services.variables(pod), addresses);
+            var run =
+                    new ContainerSpecFactory.InstanceConfig(
+                            step.attempt(),
+                            step.round(),
+                            image,
+                            env,
+                            mounts.of(pod, container, step.attempt(), env));
+            var volumes = mounts.devices(pod, container);
+            var spec = specs.of(pod, container, run).adding(List.of(), List.of(), volumes);
+            return devices.addTo(spec, pod, container);
+        } catch (PodConfigException e) {
+            throw failed(pod, container, "CreateContainerConfigError", e.getMessage());
+        }
+    }
+
+    private String address(Sandbox sandbox) {
+        return sandbox.ip() == null ? hostIp : sandbox.ip();
+    }
+
+    private String create(Pod pod, PodContainer container, Sandbox sandbox, ContainerSpec spec) {
+        try {
+            return runtime.createContainer(sandbox.id(), spec);
+        } catch (ContainerRuntimeException failure) {
+            throw failed(pod, container, "CreateContainerError", failure.getMessage());
+        }
+    }
+
+    private ContainerStartException failed(
+            Pod pod, PodContainer container, String reason, @Nullable String message) {
+        var text = String.valueOf(message);
+        events.warning(pod, container.name(), "Failed", "Error: " + text);
+        return new ContainerStartException(reason, text);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.kaptan.agent.worker;
+
+import dev.kaptan.agent.spec.PodContainer;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.Serialization;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The text of events about a resize: the sizes that the Pod asks for, as upstream writes them. */
+final class ResizeEventMessage {
+
+    private ResizeEventMessage() {}
+
+    static String of(String what, Pod pod, @Nullable String error) {
+        var summary = new LinkedHashMap<String, Object>();
+        if (!pod.getSpec().getInitContainers().isEmpty()) {
+            summary.put("initContainers", sizes(PodContainer.inits(pod)));
+        }
+        summary.put("containers", sizes(PodContainer.mains(pod)));
+        summary.put("generation", pod.getMetadata().getGeneration());
+        if (error != null) {
+            summary.put("error", error);
+        }
+        return "Pod resize %s: %s".formatted(what, Serialization.asJson(summary));
+    }
+
+    private static List<Map<String, Object>> sizes(List<PodContainer> containers) {
+        return containers.stream().map(ResizeEventMessage::size).toList();
+    }
+
+    private static Map<String, Object> size(PodContainer container) {
+        var size = new LinkedHashMap<String, Object>();
+        size.put("name", container.name());
+        var resources = container.spec().getResources();
+        size.put("resources", resources == null ? Map.of() : resources);
+        return size;
+    }
+}

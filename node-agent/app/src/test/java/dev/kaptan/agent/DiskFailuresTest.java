@@ -1,0 +1,198 @@
+package dev.kaptan.agent;
+
+import dev.kaptan.agent.eviction.EvictionManager;
+import dev.kaptan.agent.eviction.PendingEvictions;
+import dev.kaptan.agent.testing.AgentUnderTest;
+import dev.kaptan.agent.testing.Eventually;
+import dev.kaptan.agent.testing.TestApiServer;
+import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.runtime.ContainerState;
+import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+import static dev.kaptan.agent.testing.TestPods.bound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+
+/** What users see when a volume vanishes, or the node's disk is full. */
+class DiskFailuresTest {
+    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final String IMAGE = "busybox:1.36";
+
+    @TempDir Path directory;
+    private final TestApiServer api = new TestApiServer();
+    private final InMemoryContainerRuntime runtime =
+            new InMemoryContainerRuntime(Clock.systemUTC(), spec -> SimulatedBehavior.runsForever())
+                    .withImage(IMAGE);
+    private TestPki pki;
+    private AgentUnderTest agent;
+
+    private void startAgent(String... arguments) throws Exception {
+        pki = pki == null ? new TestPki(directory) : pki;
+        agent = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime, arguments);
+        AgentUnderTest.giveAddresses(api);
+    }
+
+    @AfterEach
+    void stop() {
+        agent.close();
+        api.close();
+    }
+
+    private static Pod mounting(String name, VolumeBuilder volume) {
+        return new PodBuilder(bound(name, IMAGE))
+                .editSpec()
+                .withVolumes(volume.withName("v").build())
+                .editFirstContainer()
+                .addNewVolumeMount()
+                .withName("v")
+                .withMountPath("/data")
+                .endVolumeMount()
+                .endContainer()
+                .endSpec()
+                .build();
+    }
+
+    private PodStatus awaitPhase(String name, String phase) throws InterruptedException {
+        Eventually.isTrue(SOON, () -> phase.equals(api.pod(name).getStatus().getPhase()));
+        return api.pod(name).getStatus();
+    }
+
+    private void awaitEvent(String reason, String part) throws InterruptedException {
+        Eventually.isTrue(
+                SOON, () -> api.messages(reason).stream().anyMatch(text -> text.contains(part)));
+    }
+
+    private void endContainer() {
+        runtime.end(runtime.containers().getFirst().id(), 1, ContainerState.ExitCause.ENDED);
+    }
+
+    private void awaitRestart(String name) throws InterruptedException {
+        Eventually.isTrue(
+                SOON,
+                () ->
+                        api.pod(name)
+                                        .getStatus()
+                                        .getContainerStatuses()
+                                        .getFirst()
+                                        .getRestartCount()
+                                == 1);
+    }
+
+    private Path folderOf(String pod) {
+        return directory.resolve("data/pods").resolve(api.pod(pod).getMetadata().getUid());
+    }
+
+    /** A database that started on a new, empty directory would seem to have lost all rows. */
+    @Test
+    void noContainerStartsAgainWhileTheDirectoryOfItsClaimIsAway() throws Exception {
+        startAgent();
+        var disk = Files.createDirectory(directory.resolve("disk"));
+        bindClaim("rows", disk);
+        api.create(mounting("db", new VolumeBuilder().withNewPersistentVolumeClaim("rows", false)));
+        awaitPhase("db", "Running");
+
+        var away = Files.move(disk, directory.resolve("away"));
+        endContainer();
+        awaitEvent("FailedMount", "path \"%s\" does not exist".formatted(disk));
+        assertThat(disk).doesNotExist();
+        assertThat(runtime.containers()).hasSize(1);
+
+        Files.move(away, disk);
+        awaitRestart("db");
+    }
+
+    private void bindClaim(String name, Path disk) {
+        api.create(
+                """
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: %s}
+                spec:
+                  accessModes: [ReadWriteOnce]
+                  resources: {requests: {storage: 1Gi}}
+                  storageClassName: ""
+                  volumeName: pv
+                """
+                        .formatted(name));
+        var claim = api.client.persistentVolumeClaims().inNamespace("default").withName(name);
+        api.create(
+                """
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: pv}
+                spec:
+                  capacity: {storage: 1Gi}
+                  accessModes: [ReadWriteOnce]
+                  claimRef: {namespace: default, name: %s, uid: %s}
+                  local: {path: "%s"}
+                  nodeAffinity:
+                    required:
+                      nodeSelectorTerms:
+                      - matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]
+                """
+                        .formatted(name, claim.get().getMetadata().getUid(), disk));
+        api.merge(claim.subresource("status"), "{\"status\": {\"phase\": \"Bound\"}}");
+    }
+
+    /** Something else lies in the place of each file, which fails as a full disk does. */
+    @Test
+    void aPodSaysWhyItsFilesCannotBeWrittenAndStartsOnceTheyCan() throws Exception {
+        var pods = Files.createDirectory(directory.resolve("data")).resolve("pods");
+        Files.createSymbolicLink(pods, directory.resolve("nowhere"));
+        startAgent();
+        api.create(bound("web", IMAGE));
+        awaitEvent("Failed", "error making pod data directories: ");
+        Files.delete(pods);
+        awaitPhase("web", "Running");
+
+        var hosts = folderOf("web").resolve("etc-hosts");
+        Files.delete(hosts);
+        Files.createDirectory(hosts);
+        endContainer();
+        awaitEvent("Failed", hosts.toString());
+        Eventually.isTrue(
+                SOON,
+                () -> api.pod("web").getStatus().toString().contains("CreateContainerConfigError"));
+    }
+
+    /** The second agent wants more free space than any disk has. */
+    @Test
+    void aFullDiskEvictsThePodThatFillsItAndAdmitsNoOther() throws Exception {
+        startAgent();
+        api.create(mounting("fills", new VolumeBuilder().withNewEmptyDir().endEmptyDir()));
+        api.create(bound("modest", IMAGE));
+        awaitPhase("fills", "Running");
+        awaitPhase("modest", "Running");
+        Files.write(
+                folderOf("fills").resolve("volumes/kubernetes.io~empty-dir/v/file"),
+                new byte[2 << 20]);
+        agent.close();
+        startAgent("--kaptan.agent.room.eviction-hard=nodefs.available<100%");
+
+        var evicted = awaitPhase("fills", "Failed");
+        assertThat(evicted.getReason()).isEqualTo("Evicted");
+        assertThat(evicted.getMessage())
+                .startsWith("The node was low on resource: ephemeral-storage.");
+        api.create(bound("late", IMAGE));
+        assertThat(awaitPhase("late", "Failed").getMessage())
+                .contains("The node had condition: [DiskPressure].");
+        agent.bean(EvictionManager.class).look();
+        assertThat(agent.bean(PendingEvictions.class).of(api.pod("modest").getMetadata().getUid()))
+                .isNull();
+    }
+}

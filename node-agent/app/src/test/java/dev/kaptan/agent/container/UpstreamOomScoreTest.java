@@ -1,0 +1,56 @@
+package dev.kaptan.agent.container;
+
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.spec.QosClass;
+import dev.kaptan.agent.testing.UpstreamTable;
+import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+class UpstreamOomScoreTest {
+
+    private static final long MEMORY = 8L << 30;
+
+    static Stream<UpstreamCase> scores() {
+        return UpstreamTable.rows("kubelet-oom.json", Set.of());
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void scores(UpstreamCase row) {
+        var pod = row.pod();
+        var scores = new HashMap<String, Integer>();
+        for (var container : PodContainer.all(pod)) {
+            var resources = CgroupResourceCalculator.of(pod, container, MEMORY);
+            scores.put(container.name(), resources.oomScoreAdjust());
+        }
+        assertThat(row.answers())
+                .containsEntry("oomScoreAdj", scores)
+                .containsEntry("qosClass", QosClass.of(pod).apiName());
+    }
+
+    /** Requests and limits of whole Pods, the other columns, are the scheduler's. */
+    static Stream<String[]> classes() {
+        return UpstreamTable.cells("pod-requests.tsv");
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void classes(String spec, String requests, String limits, String expected) {
+        var pod = UpstreamTable.as(Map.of("spec", Map.of()), Pod.class);
+        pod.setSpec(
+                io.fabric8.kubernetes.client.utils.Serialization.unmarshal(
+                        spec, io.fabric8.kubernetes.api.model.PodSpec.class));
+        assertThat(QosClass.of(pod).apiName()).isEqualTo(expected);
+    }
+}

@@ -1,0 +1,179 @@
+package dev.kaptan.agent.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+@EnabledOnOs(OS.LINUX)
+class DirectoryCopierTest {
+    @TempDir Path directory;
+    private Path source;
+    private Path target;
+
+    @BeforeEach
+    void make() throws IOException {
+        source = Files.createDirectory(directory.resolve("source"));
+        target = directory.resolve("target");
+    }
+
+    private void copy() throws IOException {
+        DirectoryCopier.copy(source, target, () -> {});
+    }
+
+    private static String shell(Path where, String command) throws Exception {
+        var process =
+                new ProcessBuilder("sh", "-ec", command)
+                        .directory(where.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(said).isZero();
+        return said.strip();
+    }
+
+    /** What {@code find} shows of a tree; names need not be text. */
+    private static String listing(Path tree) throws Exception {
+        return shell(tree, "find . -printf '%P|%y|%m|%U|%G|%n|%l|%T@\\n' | LC_ALL=C sort | od -c");
+    }
+
+    @Test
+    void keepsWhatATreeIs() throws Exception {
+        shell(
+                source,
+                """
+                mkdir -p a/b closed; echo one > a/one; echo two > a/b/two
+                ln a/one a/b/other-name; ln -s ../../outside link; ln -s nowhere a/dangling
+                touch empty "$(printf 'caf\\351')" 'new
+                line'
+                chmod 4755 a/one; chmod 1777 a/b; chmod 500 closed
+                """);
+        if (Files.getOwner(source).getName().equals("root")) {
+            shell(source, "chown 999:998 a/b/two; chown -h 70:70 link");
+        }
+        Files.setLastModifiedTime(
+                source.resolve("a"), FileTime.from(Instant.parse("2020-02-02T02:02:02Z")));
+        // links have times of their own, which nobody reads
+        shell(source, "touch -h -d 2021-01-01 link a/dangling");
+        copy();
+        shell(target, "touch -h -d 2021-01-01 link a/dangling");
+        assertThat(listing(target)).isEqualTo(listing(source));
+        assertThat(target.resolve("a/b/two")).hasContent("two\n");
+    }
+
+    @Test
+    void writesNoHoles() throws Exception {
+        shell(
+                source,
+                "truncate -s 3G disk; printf x | dd of=disk bs=1 seek=1500000000 conv=notrunc");
+        copy();
+        assertThat(Files.size(target.resolve("disk"))).isEqualTo(3L << 30);
+        assertThat(shell(target, "dd if=disk bs=1 skip=1500000000 count=1 2>/dev/null"))
+                .isEqualTo("x");
+        assertThat(Long.parseLong(shell(target, "stat -c %b disk"))).isLessThan(10_000);
+    }
+
+    /** None of them may be waited for. */
+    @Test
+    void leavesOutPipesAndWhatTheyWouldHoldUp() throws Exception {
+        shell(source, "mkfifo pipe; echo x > file");
+        copy();
+        assertThat(target.resolve("pipe")).doesNotExist();
+        assertThat(target.resolve("file")).hasContent("x");
+    }
+
+    @Test
+    void refusesTreesWithoutEndAndWhatIsNotThere() throws Exception {
+        shell(source, "i=0; while [ $i -lt 600 ]; do mkdir d; cd -P d; i=$((i+1)); done");
+        assertThatThrownBy(this::copy).hasMessageContaining("deeper");
+        source = directory.resolve("none");
+        assertThatThrownBy(this::copy).hasMessageContaining("none");
+    }
+
+    /** Programs write a file anew beside the old one, then give it the old name. */
+    @Test
+    void hasAFileThatIsReplacedAllTheTime() throws Exception {
+        Files.writeString(source.resolve("state"), "0");
+        var stop = new AtomicBoolean();
+        var writer =
+                Thread.ofPlatform()
+                        .start(() -> {
+                            for (int i = 0; !stop.get(); i++) {
+                                replace(Integer.toString(i));
+                            }
+                        });
+        try {
+            for (int i = 0; i < 40; i++) {
+                target = directory.resolve("target-" + i);
+                copy();
+                assertThat(Files.readString(target.resolve("state"))).isNotEmpty();
+            }
+        } finally {
+            stop.set(true);
+            writer.join();
+        }
+    }
+
+    private void replace(String text) {
+        try {
+            var fresh = Files.writeString(source.resolve("fresh"), text);
+            Files.move(fresh, source.resolve("state"), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** A container that swaps a directory for a link would else read the host's files. */
+    @Test
+    void isNeverLedOutOfTheVolume() throws Exception {
+        var outside = Files.createDirectory(directory.resolve("outside"));
+        Files.writeString(outside.resolve("secret"), "of the host");
+        var inside = Files.createDirectory(source.resolve("swapped"));
+        Files.writeString(inside.resolve("secret"), "own");
+        var stop = new AtomicBoolean();
+        var attacker = Thread.ofPlatform().start(() -> swap(outside, stop));
+        try {
+            for (int i = 0; i < 150; i++) {
+                target = directory.resolve("target-" + i);
+                copy();
+                var copied = target.resolve("swapped");
+                if (Files.isDirectory(copied, LinkOption.NOFOLLOW_LINKS)
+                        && Files.exists(copied.resolve("secret"))) {
+                    assertThat(copied.resolve("secret")).hasContent("own");
+                }
+            }
+        } finally {
+            stop.set(true);
+            attacker.join();
+        }
+    }
+
+    private void swap(Path outside, AtomicBoolean stop) {
+        var swapped = source.resolve("swapped");
+        var aside = directory.resolve("aside");
+        try {
+            while (!stop.get()) {
+                Files.move(swapped, aside, StandardCopyOption.ATOMIC_MOVE);
+                Files.createSymbolicLink(swapped, outside);
+                Files.delete(swapped);
+                Files.move(aside, swapped, StandardCopyOption.ATOMIC_MOVE);
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

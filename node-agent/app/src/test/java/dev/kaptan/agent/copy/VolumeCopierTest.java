@@ -1,0 +1,184 @@
+package dev.kaptan.agent.copy;
+
+import dev.kaptan.agent.copy.VolumeCopier.BusyException;
+import dev.kaptan.agent.copy.VolumeCopier.DirectoryRef;
+import dev.kaptan.agent.testing.Eventually;
+import dev.kaptan.agent.volume.VolumeDirectoryStore;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Copies go on when the test lets them. */
+@EnabledOnOs(OS.LINUX)
+class VolumeCopierTest {
+    private static final Duration SOON = Duration.ofMinutes(1);
+
+    @TempDir Path data;
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
+    private final CountDownLatch underWay = new CountDownLatch(1);
+    private volatile BooleanSupplier shortOfDisk = () -> false;
+    private VolumeDirectoryStore volumes;
+    private VolumeDirectoryStore snapshots;
+    private VolumeCopier copies;
+
+    @BeforeEach
+    void make() throws IOException {
+        volumes = new VolumeDirectoryStore(data);
+        snapshots = VolumeDirectoryStore.ofSnapshots(data);
+        copies = copies(SOON);
+        Files.writeString(volumes.make("pvc-1").resolve("f"), "rows");
+    }
+
+    private VolumeCopier copies(Duration patience) {
+        return new VolumeCopier(threads, () -> shortOfDisk.getAsBoolean(), patience);
+    }
+
+    @AfterEach
+    void stop() {
+        threads.shutdownNow();
+    }
+
+    private DirectoryRef volume(String name) {
+        return new DirectoryRef(volumes, name);
+    }
+
+    private DirectoryRef snapshot(String name) {
+        return new DirectoryRef(snapshots, name);
+    }
+
+    private void copy(DirectoryRef from, DirectoryRef to) throws InterruptedException {
+        Eventually.isTrue(
+                SOON,
+                () -> {
+                    try {
+                        return copies.isDone(from, to);
+                    } catch (IOException e) {
+                        throw new IllegalStateException(e);
+                    }
+                });
+    }
+
+    /** Holds up copies until the latch opens. */
+    private CountDownLatch hold() {
+        var latch = new CountDownLatch(1);
+        shortOfDisk =
+                () -> {
+                    underWay.countDown();
+                    try {
+                        latch.await();
+                    } catch (InterruptedException stopped) {
+                        Thread.currentThread().interrupt();
+                    }
+                    return false;
+                };
+        return latch;
+    }
+
+    @Test
+    void takesASnapshotAndFillsAnotherVolumeFromIt() throws Exception {
+        copy(volume("pvc-1"), snapshot("s"));
+        Files.writeString(volumes.path("pvc-1").resolve("f"), "changed");
+        copy(volume("pvc-1"), snapshot("s"));
+        copy(snapshot("s"), volume("pvc-2"));
+        assertThat(volumes.path("pvc-2").resolve("f")).hasContent("rows");
+        copies.remove(snapshot("s"));
+        copies.remove(snapshot("s"));
+        assertThat(snapshots.path("s")).doesNotExist();
+        assertThat(volumes.path("pvc-2").resolve("f")).hasContent("rows");
+    }
+
+    @Test
+    void showsNothingThatIsNotWhole() throws Exception {
+        var latch = hold();
+        assertThat(copies.isDone(volume("pvc-1"), snapshot("s"))).isFalse();
+        assertThat(copies.isDone(volume("pvc-1"), snapshot("s"))).isFalse();
+        assertThat(snapshots.path("s")).doesNotExist();
+        latch.countDown();
+        copy(volume("pvc-1"), snapshot("s"));
+
+        // What an agent left that was killed.
+        Files.createDirectories(snapshots.begin("t").resolve("half"));
+        copies = copies(SOON);
+        copy(volume("pvc-1"), snapshot("t"));
+        assertThat(snapshots.path("t")).isDirectoryNotContaining("glob:**half");
+        Files.createDirectories(snapshots.begin("u").resolve("half"));
+        copies.remove(snapshot("u"));
+        assertThat(data.resolve("snapshots/.unfinished")).isEmptyDirectory();
+    }
+
+    @Test
+    void saysOnceWhyItFailedAndTriesAgain() throws Exception {
+        shortOfDisk = () -> true;
+        assertThat(copies.isDone(volume("pvc-1"), snapshot("s"))).isFalse();
+        var failure =
+                Eventually.get(
+                        SOON,
+                        () -> {
+                            try {
+                                return copies.isDone(volume("pvc-1"), snapshot("s")) ? "" : null;
+                            } catch (IOException e) {
+                                return e.getMessage();
+                            }
+                        });
+        assertThat(failure).startsWith("no space left for the copy");
+        assertThat(data.resolve("snapshots/.unfinished")).isEmptyDirectory();
+        shortOfDisk = () -> false;
+        copy(volume("pvc-1"), snapshot("s"));
+        assertThatThrownBy(() -> copies.isDone(volume("none"), snapshot("x")))
+                .hasMessageContaining("no such directory");
+    }
+
+    @Test
+    void removesNoVolumeWhileItIsCopied() throws Exception {
+        var latch = hold();
+        assertThat(copies.isDone(volume("pvc-1"), snapshot("s"))).isFalse();
+        assertThatThrownBy(() -> copies.remove(volume("pvc-1")))
+                .isInstanceOf(BusyException.class)
+                .hasMessage("pvc-1 is being copied to s");
+        assertThat(volumes.path("pvc-1").resolve("f")).exists();
+        latch.countDown();
+        copy(volume("pvc-1"), snapshot("s"));
+        copies.remove(volume("pvc-1"));
+        assertThat(volumes.path("pvc-1")).doesNotExist();
+    }
+
+    @Test
+    void stopsACopyThatNobodyWantsAnyMore() throws Exception {
+        var latch = hold();
+        copies = copies(Duration.ofMillis(10));
+        assertThat(copies.isDone(volume("pvc-1"), snapshot("s"))).isFalse();
+        assertThat(underWay.await(1, TimeUnit.MINUTES)).isTrue();
+        assertThatThrownBy(() -> copies.remove(snapshot("s"))).hasMessageContaining("being made");
+        latch.countDown();
+        Eventually.isTrue(
+                SOON,
+                () -> {
+                    try {
+                        copies.remove(snapshot("s"));
+                        return true;
+                    } catch (IOException stillMade) {
+                        return false;
+                    }
+                });
+        assertThat(snapshots.path("s")).doesNotExist();
+        assertThat(data.resolve("snapshots/.unfinished")).isEmptyDirectory();
+    }
+}

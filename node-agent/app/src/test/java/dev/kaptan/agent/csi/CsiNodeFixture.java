@@ -1,0 +1,126 @@
+package dev.kaptan.agent.csi;
+
+import dev.kaptan.agent.plugin.PluginSocketClient;
+import dev.kaptan.agent.plugin.PluginWatcher;
+import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.TokenSource;
+import dev.kaptan.csi.driver.FakeCsiDriver;
+import dev.kaptan.csi.driver.FakeCsiNodeService;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Secret;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+
+/** The agent's side of a node with CSI drivers, without Pods and without an API server. */
+public final class CsiNodeFixture implements AutoCloseable {
+    final FakeStorageApi api = new FakeStorageApi();
+    final CsiDriversStore drivers = new CsiDriversStore();
+    final KubeletDirectory kubelet;
+    final PluginSocketClient sockets = new PluginSocketClient();
+    final Map<String, Secret> secrets = new ConcurrentHashMap<>();
+    final Semaphore news = new Semaphore(0);
+    final Path root;
+    String boot = "boot-1";
+
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Deque<FakeCsiDriver> running = new ArrayDeque<>();
+
+    /**
+     * @param root what Pods see as {@code /var/lib/kubelet}
+     */
+    public CsiNodeFixture(Path root) {
+        this.root = root;
+        this.kubelet = new KubeletDirectory(root);
+        try {
+            kubelet.make();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** As a freshly started agent has them. */
+    public CsiMounter volumes() {
+        var references =
+                new ConfigSource() {
+                    @Override
+                    public ConfigMap configMap(String namespace, String name) {
+                        return null;
+                    }
+
+                    @Override
+                    public Secret secret(String namespace, String name) {
+                        return secrets.get(namespace + "/" + name);
+                    }
+                };
+        return new CsiMounter(
+                kubelet,
+                drivers,
+                attachments(),
+                api,
+                references,
+                (pod, audience, seconds) ->
+                        new TokenSource.ServiceAccountToken("token of " + audience, Instant.EPOCH, Instant.EPOCH),
+                new CsiMounter.NodeIdentity(FakeStorageApi.NODE, boot),
+                uid -> true);
+    }
+
+    VolumeAttachmentTracker attachments() {
+        return new VolumeAttachmentTracker(kubelet, api, InstantSource.system());
+    }
+
+    /** What the agent does every few seconds. */
+    interface PluginPoller {
+        void look();
+    }
+
+    PluginPoller watch() {
+        var registration =
+                new CsiRegistrationHandler(sockets, drivers, attachments(), api, () -> "uid-n1");
+        var plugins =
+                new PluginWatcher(
+                        kubelet.registry(),
+                        kubelet::onHost,
+                        sockets,
+                        List.of(registration),
+                        threads,
+                        news::release);
+        return () -> {
+            if (registration.look()) {
+                plugins.look();
+            }
+        };
+    }
+
+    FakeCsiNodeService directories(String node) {
+        return new FakeCsiNodeService(node, root, root.resolveSibling("data"), false);
+    }
+
+    /** A driver with its registrar, which nobody has looked at yet. */
+    FakeCsiDriver start(String name, FakeCsiNodeService volumes) {
+        var driver = new FakeCsiDriver(name, root, volumes).start();
+        running.push(driver);
+        return driver;
+    }
+
+    @Override
+    public void close() throws IOException {
+        threads.shutdownNow();
+        while (!running.isEmpty()) {
+            running.pop().close();
+        }
+        sockets.close();
+    }
+}

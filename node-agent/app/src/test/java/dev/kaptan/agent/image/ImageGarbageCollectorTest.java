@@ -1,0 +1,139 @@
+package dev.kaptan.agent.image;
+
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.testing.EmptyConfigSource;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.runtime.ContainerResources;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.SecurityContext;
+import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Which images go when the disk is full, on an engine that has images of its user, too. */
+class ImageGarbageCollectorTest {
+    private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
+
+    @TempDir Path directory;
+    private final InMemoryContainerRuntime runtime =
+            new InMemoryContainerRuntime(
+                            Clock.fixed(START, ZoneOffset.UTC), spec -> SimulatedBehavior.runsForever())
+                    .withImage("users:1");
+    private Instant now = START;
+    private Set<String> volumes = Set.of();
+    private PulledImages pulled;
+    private ImageGarbageCollector collector;
+
+    @BeforeEach
+    void restart() {
+        pulled = new PulledImages(directory.resolve("agent/pulled-images"));
+        collector =
+                new ImageGarbageCollector(
+                        runtime, pulled, Duration.ofMinutes(2), () -> volumes, () -> now);
+    }
+
+    private Image pull(String reference) {
+        var puller =
+                new ImagePuller(
+                        runtime,
+                        new EmptyConfigSource(),
+                        pulled,
+                        new ImagePullRecords(runtime, directory.resolve("image-pulls")),
+                        () -> now);
+        var container = TestPods.container("app");
+        container.setImage(reference);
+        container.setImagePullPolicy("Always");
+        var pod = TestPods.pod("Always", container);
+        return puller.ensure(pod, PodContainer.mains(pod).getFirst(), (reason, message) -> {});
+    }
+
+    private void run(Image image) {
+        runtime.updatePodCidr("10.244.0.0/24");
+        var identity = PodAccessors.identity(TestPods.pod("Always", TestPods.container("app")));
+        var sandbox = runtime.runSandbox(SandboxSpec.plain(identity, 0));
+        runtime.createContainer(
+                sandbox,
+                new ContainerSpec(
+                        identity,
+                        "app",
+                        0,
+                        image.id(),
+                        "x",
+                        null,
+                        null,
+                        List.of(),
+                        null,
+                        List.of(),
+                        ContainerResources.bestEffort(),
+                        SecurityContext.plain(),
+                        false,
+                        false,
+                        false,
+                        null,
+                        Map.of()));
+    }
+
+    private List<String> left() {
+        return runtime.images().stream().flatMap(image -> image.tags().stream()).sorted().toList();
+    }
+
+    @Test
+    void removesOnlyWhatItPulledAndNothingUses() {
+        pull("users:1");
+        pull("unused:1");
+        run(pull("used:1"));
+        collector.look();
+        restart();
+        collector.look();
+        now = now.plus(Duration.ofMinutes(2));
+        assertThat(collector.free(Long.MAX_VALUE)).isPositive();
+        assertThat(left()).containsExactly("used:1", "users:1");
+    }
+
+    @Test
+    void leavesImagesThatPodsHaveAsVolumes() {
+        volumes = Set.of(pull("volume:1").id());
+        collector.look();
+        now = now.plus(Duration.ofMinutes(5));
+        assertThat(collector.free(Long.MAX_VALUE)).isZero();
+        volumes = Set.of();
+        assertThat(collector.free(Long.MAX_VALUE)).isPositive();
+    }
+
+    @Test
+    void leavesYoungImagesAndStopsWhenEnoughIsFree() {
+        pull("old:1");
+        collector.look();
+        now = now.plus(Duration.ofMinutes(1));
+        pull("older-than-nothing:1");
+        collector.look();
+        assertThat(collector.free(Long.MAX_VALUE)).isZero();
+        now = now.plus(Duration.ofMinutes(5));
+        collector.free(1);
+        assertThat(left()).containsExactly("older-than-nothing:1", "users:1");
+    }
+
+    @Test
+    void leavesAnImageThatSomebodyNamedAnew() {
+        var image = pull("shared:1");
+        assertThat(pulled.isOurs(image.id(), List.of("shared:1"))).isTrue();
+        assertThat(pulled.isOurs(image.id(), List.of("shared:1", "mine:latest"))).isFalse();
+    }
+}

@@ -1,0 +1,177 @@
+package dev.kaptan.agent.resize;
+
+import dev.kaptan.agent.plan.ObservedPod;
+import dev.kaptan.agent.spec.ContainerLabels;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.spec.PodRequests;
+import dev.kaptan.agent.spec.ResizableResources;
+import dev.kaptan.agent.spec.ResourceAmounts;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.ContainerState;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/** What a node with one CPU and 1000 bytes gives its Pods. */
+class AllocationManagerTest {
+    private static final ResourceAmounts NODE = new ResourceAmounts(1000, 1000, 0);
+
+    @TempDir Path directory;
+    private final Map<String, Pod> pods = new TreeMap<>();
+    private final Map<String, ObservedPod> observed = new TreeMap<>();
+    private AllocationManager allocations;
+
+    @BeforeEach
+    void restart() {
+        allocations =
+                new AllocationManager(
+                        new AllocationCheckpoints(uid -> directory.resolve(uid)),
+                        pods::values,
+                        observed::get,
+                        () -> NODE);
+    }
+
+    private static Pod pod(String uid, int cpu, int memory) {
+        var amounts =
+                Map.of(
+                        "cpu", new Quantity(cpu + "m"),
+                        "memory", new Quantity(Integer.toString(memory)));
+        return new PodBuilder(TestPods.pod("Always", TestPods.container("app")))
+                .editMetadata()
+                .withName(uid)
+                .withUid(uid)
+                .endMetadata()
+                .editSpec()
+                .editFirstContainer()
+                .withNewResources()
+                .withRequests(amounts)
+                .endResources()
+                .endContainer()
+                .endSpec()
+                .build();
+    }
+
+    private void run(Pod pod) {
+        var uid = PodAccessors.uid(pod);
+        var size = ResizableResources.of(PodContainer.mains(pod).getFirst());
+        pods.put(uid, pod);
+        observed.put(
+                uid,
+                new ObservedPod(
+                        List.of(),
+                        List.of(
+                                new Container(
+                                        "c-" + uid,
+                                        "s",
+                                        PodAccessors.identity(pod),
+                                        "app",
+                                        0,
+                                        "i",
+                                        "i",
+                                        new ContainerState.Running(Instant.EPOCH),
+                                        Map.of(ContainerLabels.SIZE, size.text()),
+                                        Instant.EPOCH))));
+    }
+
+    private AllocationManager.ResizeResult resize(Pod pod) {
+        pods.put(PodAccessors.uid(pod), pod);
+        return allocations.settle(pod, observed.get(PodAccessors.uid(pod)));
+    }
+
+    private static ResourceAmounts given(AllocationManager.ResizeResult answer) {
+        return PodRequests.of(answer.pod());
+    }
+
+    @Test
+    void saysInUpstreamsWordsWhyAPodGetsNoMore() {
+        run(pod("a", 500, 500));
+        run(pod("b", 400, 400));
+        var later = resize(pod("a", 700, 500));
+        assertThat(later.reason()).isEqualTo("Deferred");
+        assertThat(later.message())
+                .isEqualTo(
+                        "Node didn't have enough resource: cpu, requested: 700, used: 400,"
+                                + " capacity: 1000");
+        assertThat(given(later)).isEqualTo(new ResourceAmounts(500, 500, 0));
+        var never = resize(pod("a", 500, 2000));
+        assertThat(never.reason()).isEqualTo("Infeasible");
+        assertThat(never.message())
+                .isEqualTo(
+                        "Node didn't have enough capacity: memory, requested: 2000, capacity:"
+                                + " 1000");
+    }
+
+    @Test
+    void givesTheRoomThatAnotherPodLeaves() {
+        run(pod("a", 500, 500));
+        run(pod("b", 400, 400));
+        assertThat(resize(pod("a", 800, 500)).reason()).isEqualTo("Deferred");
+        assertThat(resize(pod("b", 200, 400)).accepted()).isTrue();
+        assertThat(resize(pod("a", 800, 500)).accepted()).isTrue();
+        assertThat(resize(pod("a", 800, 500)).accepted()).as("told once").isFalse();
+    }
+
+    @Test
+    void forgetsAWishThatWasTakenBack() {
+        run(pod("a", 500, 500));
+        assertThat(resize(pod("a", 5000, 500)).reason()).isEqualTo("Infeasible");
+        var back = resize(pod("a", 500, 500));
+        assertThat(back.reason()).isNull();
+        assertThat(back.accepted()).isFalse();
+    }
+
+    @Test
+    void knowsAfterARestartWhatItGaveAndWhatContainersHave() {
+        run(pod("a", 500, 500));
+        var bigger = pod("a", 900, 500);
+        resize(bigger);
+        var container = observed.get("a").containers().getFirst();
+        assertThat(allocations.size(container).text()).contains("requests.cpu=500m");
+        allocations.applied(container, ResizableResources.of(PodContainer.mains(bigger).getFirst()));
+        restart();
+        assertThat(allocations.size(container).text()).contains("requests.cpu=900m");
+        run(pod("b", 50, 50));
+        assertThat(resize(pod("b", 200, 50)).reason()).isEqualTo("Deferred");
+        assertThat(given(resize(pod("a", 2000, 500)))).isEqualTo(new ResourceAmounts(900, 500, 0));
+    }
+
+    @Test
+    void neverGivesAwayMoreThanTheNodeHas() {
+        for (long seed = 0; seed < 300; seed++) {
+            var random = new SplittableRandom(seed);
+            pods.clear();
+            for (int i = 0; i < 5; i++) {
+                run(pod(seed + "-" + i, 200, 200));
+            }
+            var given = new TreeMap<String, ResourceAmounts>();
+            pods.forEach((uid, pod) -> given.put(uid, PodRequests.of(pod)));
+            for (int step = 0; step < 30; step++) {
+                var uid = seed + "-" + random.nextInt(5);
+                var wish = pod(uid, 10 + random.nextInt(600), 10 + random.nextInt(600));
+                if (random.nextInt(10) == 0) {
+                    restart();
+                }
+                given.put(uid, given(resize(wish)));
+                var sum = given.values().stream().reduce(ResourceAmounts.NONE, ResourceAmounts::plus);
+                assertThat(sum.cpuMillis()).as("seed %d, CPU", seed).isLessThanOrEqualTo(1000);
+                assertThat(sum.memoryBytes()).as("seed %d, memory", seed).isLessThanOrEqualTo(1000);
+            }
+        }
+    }
+}

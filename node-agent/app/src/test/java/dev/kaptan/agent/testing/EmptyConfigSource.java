@@ -1,0 +1,21 @@
+package dev.kaptan.agent.testing;
+
+import dev.kaptan.agent.reference.ConfigSource;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Secret;
+
+import org.jspecify.annotations.Nullable;
+
+/** Of a cluster that has none of these objects. */
+public final class EmptyConfigSource implements ConfigSource {
+    @Override
+    public @Nullable ConfigMap configMap(String namespace, String name) {
+        return null;
+    }
+
+    @Override
+    public @Nullable Secret secret(String namespace, String name) {
+        return null;
+    }
+}

@@ -1,0 +1,16 @@
+package dev.kaptan.agent.testing;
+
+import dev.kaptan.agent.worker.PodEvents;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+/** For tests in which nobody reads events. */
+public final class NoOpPodEvents implements PodEvents {
+    @Override
+    public void normal(Pod pod, @Nullable String container, String reason, String message) {}
+
+    @Override
+    public void warning(Pod pod, @Nullable String container, String reason, String message) {}
+}

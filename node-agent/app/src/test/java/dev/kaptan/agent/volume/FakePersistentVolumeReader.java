@@ -1,0 +1,59 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.agent.reference.PersistentVolumeReader;
+
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** Claims and volumes of a test. */
+final class FakePersistentVolumeReader implements PersistentVolumeReader {
+    final Map<String, PersistentVolumeClaim> claims = new HashMap<>();
+    final Map<String, PersistentVolume> volumes = new HashMap<>();
+
+    /** A claim with the {@code local} volume {@code pv-NAME} that it is bound to. */
+    void bound(String name, String path) {
+        claims.put(
+                name,
+                new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
+                        .withNamespace("default")
+                        .withName(name)
+                        .withUid("uid-" + name)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withVolumeName("pv-" + name)
+                        .endSpec()
+                        .withNewStatus()
+                        .withPhase("Bound")
+                        .endStatus()
+                        .build());
+        volumes.put(
+                "pv-" + name,
+                new PersistentVolumeBuilder()
+                        .withNewMetadata()
+                        .withName("pv-" + name)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withNewLocal(null, path)
+                        .withNewClaimRef()
+                        .withUid("uid-" + name)
+                        .endClaimRef()
+                        .endSpec()
+                        .build());
+    }
+
+    @Override
+    public PersistentVolumeClaim claim(String namespace, String name) {
+        return claims.get(name);
+    }
+
+    @Override
+    public PersistentVolume volume(String name) {
+        return volumes.get(name);
+    }
+}

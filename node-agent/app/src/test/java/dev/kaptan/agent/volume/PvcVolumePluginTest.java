@@ -1,0 +1,205 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.agent.csi.CsiNodeFixture;
+import dev.kaptan.agent.reference.PersistentVolumeReader;
+import dev.kaptan.agent.reference.PodAddresses;
+import dev.kaptan.agent.simulated.SimulatedVolumes;
+import static dev.kaptan.agent.testing.TestPods.container;
+import static dev.kaptan.agent.testing.TestPods.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+
+import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSourceBuilder;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.NFSVolumeSource;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeDevice;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+class PvcVolumePluginTest {
+    @TempDir Path data;
+    private final FakePersistentVolumeReader claims = new FakePersistentVolumeReader();
+    private PvcVolumePlugin plugin;
+
+    @BeforeEach
+    void make() {
+        plugin = plugin(claims);
+    }
+
+    private PvcVolumePlugin plugin(PersistentVolumeReader known) {
+        return new PvcVolumePlugin(
+                new PodDirectories(data),
+                known,
+                new CsiNodeFixture(data.resolve("kubelet")).volumes());
+    }
+
+    private static Pod with(Volume volume) {
+        return new PodBuilder(pod("Always", container("a")))
+                .editSpec()
+                .withVolumes(volume)
+                .endSpec()
+                .build();
+    }
+
+    private static VolumeBuilder volume() {
+        return new VolumeBuilder().withName("v");
+    }
+
+    private Path prepared(Pod pod) throws Exception {
+        var volume = pod.getSpec().getVolumes().getFirst();
+        var none =
+                new dev.kaptan.agent.reference.ConfigSource() {
+                    @Override
+                    public ConfigMap configMap(String namespace, String name) {
+                        return null;
+                    }
+
+                    @Override
+                    public Secret secret(String namespace, String name) {
+                        return null;
+                    }
+                };
+        plugin.prepare(
+                new VolumeSetupContext(
+                        pod,
+                        volume,
+                        new PodAddresses("192.168.0.1", "10.0.0.9"),
+                        new ConfigFileSources(none, "default"),
+                        new ArrayList<>()));
+        return plugin.path(pod, volume);
+    }
+
+    @Test
+    void showsTheDirectoryThatTheClaimIsBoundTo() throws Exception {
+        var directory = Files.createDirectory(data.resolve("disk"));
+        claims.bound("c", directory.toString());
+        var pod = with(volume().withNewPersistentVolumeClaim("c", false).build());
+        assertThat(prepared(pod)).isEqualTo(directory);
+        claims.claims.clear();
+        assertThat(prepared(pod)).as("while the API has nothing to say").isEqualTo(directory);
+        assertThat(plugin.readOnly(pod.getSpec().getVolumes().getFirst())).isFalse();
+        assertThat(plugin.readOnly(volume().withNewPersistentVolumeClaim("c", true).build()))
+                .isTrue();
+    }
+
+    @Test
+    void showsABlockDeviceToContainersThatTakeItAsOne() throws Exception {
+        var device = data.resolve("disk");
+        claims.bound("c", device.toString());
+        claims.claims.get("c").getSpec().setVolumeMode("Block");
+        claims.volumes.get("pv-c").getSpec().setVolumeMode("Block");
+        var volume = volume().withNewPersistentVolumeClaim("c", false).build();
+        var taken = container("a");
+        taken.setVolumeDevices(List.of(new VolumeDevice("/dev/data", "v")));
+        var pod = new PodBuilder(with(volume)).editSpec().withContainers(taken).endSpec().build();
+        Files.createFile(device);
+        assertThatThrownBy(() -> prepared(pod))
+                .hasMessage("path \"%s\" is not a block device".formatted(device));
+        Files.delete(device);
+        var made = new ProcessBuilder("mknod", device.toString(), "b", "7", "0").start();
+        assumeThat(made.waitFor()).as("only root may make devices").isZero();
+        assertThat(prepared(pod)).isEqualTo(device);
+        assertThat(plugin.stats(pod, volume)).as("nobody knows how full it is").isNull();
+
+        var mounted = container("a");
+        mounted.setVolumeMounts(
+                List.of(new VolumeMountBuilder().withName("v").withMountPath("/data").build()));
+        var other =
+                new PodBuilder(with(volume))
+                        .editMetadata()
+                        .withUid("other")
+                        .endMetadata()
+                        .editSpec()
+                        .withContainers(mounted)
+                        .endSpec()
+                        .build();
+        assertThatThrownBy(() -> prepared(other))
+                .hasMessage("volume v has volumeMode Block, but is specified in volumeMounts");
+        claims.claims.get("c").getSpec().setVolumeMode("Filesystem");
+        assertThatThrownBy(() ->
+                        prepared(
+                                new PodBuilder(pod)
+                                        .editMetadata()
+                                        .withUid("third")
+                                        .endMetadata()
+                                        .build()))
+                .hasMessage(
+                        "volume v has volumeMode Filesystem, but is specified in volumeDevices");
+    }
+
+    @Test
+    void leavesTheDataWhenThePodIsRemoved() throws Exception {
+        var directory = Files.createDirectory(data.resolve("disk"));
+        Files.writeString(directory.resolve("f"), "kept");
+        claims.bound("c", directory.toString());
+        var pod = with(volume().withNewPersistentVolumeClaim("c", false).build());
+        prepared(pod);
+        dev.kaptan.runtime.host.FileTrees.delete(data.resolve("pods"));
+        assertThat(directory.resolve("f")).hasContent("kept");
+    }
+
+    @Test
+    void saysWhatIsWrongWithAClaim() {
+        var pod = with(volume().withNewPersistentVolumeClaim("c", false).build());
+        assertThatThrownBy(() -> prepared(pod)).hasMessage("persistentvolumeclaim \"c\" not found");
+        claims.bound("c", data.resolve("gone").toString());
+        assertThatThrownBy(() -> prepared(pod))
+                .hasMessage("path \"%s\" does not exist".formatted(data.resolve("gone")));
+        claims.volumes.get("pv-c").getSpec().getClaimRef().setUid("other");
+        assertThatThrownBy(() -> prepared(pod)).hasMessageContaining("bound to another claim");
+        claims.claims.get("c").getStatus().setPhase("Pending");
+        assertThatThrownBy(() -> prepared(pod))
+                .hasMessage("error processing PVC default/c: PVC is not bound");
+    }
+
+    @Test
+    void takesNoClaimForItsOwnThatAnotherPodMade() throws Exception {
+        var pod = with(volume().withNewEphemeral().endEphemeral().build());
+        var name = pod.getMetadata().getName() + "-v";
+        var directory = Files.createDirectory(data.resolve("disk"));
+        claims.bound(name, directory.toString());
+        assertThatThrownBy(() -> prepared(pod)).hasMessageContaining("pod is not owner");
+        var owner = new io.fabric8.kubernetes.api.model.OwnerReference();
+        owner.setUid(pod.getMetadata().getUid());
+        claims.claims.get(name).getMetadata().setOwnerReferences(List.of(owner));
+        assertThat(prepared(pod)).isEqualTo(directory);
+    }
+
+    @Test
+    void aSimulatedNodeHasADirectoryInPlaceOfAVolumeOfAnyType() throws Exception {
+        plugin = plugin(new SimulatedVolumes(claims, data.resolve("simulated")));
+        claims.bound("local", data.resolve("gone").toString());
+        claims.bound("csi", data.resolve("gone").toString());
+        var driven = claims.volumes.get("pv-csi").getSpec();
+        driven.setLocal(null);
+        driven.setCsi(new CSIPersistentVolumeSourceBuilder().withDriver("d.example").build());
+        claims.bound("nfs", data.resolve("gone").toString());
+        var served = claims.volumes.get("pv-nfs").getSpec();
+        served.setLocal(null);
+        served.setNfs(new NFSVolumeSource("/", false, "127.0.0.1"));
+        claims.bound("block", data.resolve("gone").toString());
+        claims.volumes.get("pv-block").getSpec().setVolumeMode("Block");
+        for (var name : List.of("local", "csi", "nfs", "block")) {
+            var volume = volume().withName(name).withNewPersistentVolumeClaim(name, false).build();
+            assertThat(prepared(with(volume)))
+                    .isEqualTo(data.resolve("simulated").resolve("pv-" + name))
+                    .isDirectory();
+        }
+    }
+}

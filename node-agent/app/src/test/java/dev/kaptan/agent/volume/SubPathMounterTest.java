@@ -1,0 +1,51 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.runtime.host.HostMounts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+class SubPathMounterTest {
+
+    @TempDir Path directory;
+
+    /** Users mount disks below directories that their Pods use. */
+    @Test
+    void makesDirectoriesOnADiskThatIsMountedInTheVolume() throws Exception {
+        var volume = directory.resolve("volume");
+        var disk = Files.createDirectories(volume.resolve("disk"));
+        assumeThat(HostMounts.mount("-t", "tmpfs", "tmpfs", disk.toString())).isNull();
+        try {
+            SubPathMounter.of(volume, "disk/new/part", directory.resolve("target"), true);
+            assertThat(disk.resolve("new/part")).isEmptyDirectory();
+            assertThat(disk).isDirectoryNotContaining("glob:**subpath*");
+            assertThat(volume).isDirectoryNotContaining("glob:**subpath*");
+        } finally {
+            HostMounts.removeBelow(directory);
+        }
+    }
+
+    /** Every attempt to start the container would leave another directory in the user's volume. */
+    @Test
+    void leavesNothingInAVolumeWhereADirectoryCannotBeMade() throws Exception {
+        var volume = directory.resolve("volume");
+        var disk = Files.createDirectories(volume.resolve("disk"));
+        assumeThat(HostMounts.mount("-t", "tmpfs", "-o", "ro", "tmpfs", disk.toString())).isNull();
+        try {
+            assertThatThrownBy(() ->
+                            SubPathMounter.of(volume, "disk/new", directory.resolve("target"), true))
+                    .isInstanceOf(IOException.class);
+            assertThat(volume).isDirectoryNotContaining("glob:**subpath*");
+        } finally {
+            HostMounts.removeBelow(directory);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.kaptan.agent.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+class VolumeDirectoryStoreTest {
+    @TempDir Path data;
+    private VolumeDirectoryStore directories;
+
+    @BeforeEach
+    void make() {
+        directories = new VolumeDirectoryStore(data);
+    }
+
+    @Test
+    void keepsWhatADirectoryHoldsWhenItIsAskedForAgain() throws Exception {
+        var directory = directories.make("pvc-1");
+        Files.writeString(directory.resolve("f"), "kept");
+        assertThat(new VolumeDirectoryStore(data).make("pvc-1").resolve("f")).hasContent("kept");
+        assertThat(Files.getPosixFilePermissions(directory)).hasSize(9);
+    }
+
+    @Test
+    void removesATreeButNothingThatLinksLeadTo() throws Exception {
+        var outside = Files.createDirectory(data.resolve("outside"));
+        Files.writeString(outside.resolve("f"), "stays");
+        var directory = directories.make("pvc-1");
+        var deep = directory;
+        for (int i = 0; i < 300; i++) {
+            deep = Files.createDirectory(deep.resolve("d"));
+            Files.writeString(deep.resolve("f"), "goes");
+        }
+        Files.createSymbolicLink(deep.resolve("out"), outside);
+        Files.createSymbolicLink(directory.resolve("out"), outside);
+        Files.createSymbolicLink(directory.resolve("nowhere"), data.resolve("not-there"));
+        directories.make("pvc-2");
+        directories.remove("pvc-1");
+        directories.remove("pvc-1");
+        assertThat(directory).doesNotExist();
+        assertThat(outside.resolve("f")).hasContent("stays");
+        assertThat(directories.make("pvc-2")).isDirectory();
+    }
+
+    @Test
+    void removesALinkInPlaceOfADirectoryOnly() throws Exception {
+        var outside = Files.createDirectory(data.resolve("outside"));
+        Files.delete(directories.make("pvc-1"));
+        Files.createSymbolicLink(data.resolve("volumes/pvc-1"), outside);
+        assertThatThrownBy(() -> directories.make("pvc-1")).hasMessageContaining("pvc-1");
+        directories.remove("pvc-1");
+        assertThat(outside).isDirectory();
+        assertThat(data.resolve("volumes")).isEmptyDirectory();
+    }
+
+    @Test
+    void refusesNamesThatLeadElsewhere() {
+        for (var name : List.of("..", ".", "", "a/b", "../pods", "/etc", "A", "a".repeat(300))) {
+            assertThatThrownBy(() -> directories.make(name))
+                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> directories.remove(name))
+                    .isInstanceOf(IllegalArgumentException.class);
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package dev.kaptan.agent.worker;
+
+import dev.kaptan.agent.handler.HandlerRunner;
+import dev.kaptan.agent.plan.PodAction;
+import dev.kaptan.agent.plan.PodActionPlanner;
+import dev.kaptan.agent.testing.Eventually;
+import dev.kaptan.agent.testing.FakePodRuntime;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ExecResult;
+import static dev.kaptan.agent.testing.TestPods.container;
+import static dev.kaptan.agent.testing.TestPods.deleted;
+import static dev.kaptan.agent.testing.TestPods.pod;
+import static dev.kaptan.agent.testing.TestPods.sidecar;
+import static dev.kaptan.agent.testing.TestPods.withInits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+
+@Timeout(60)
+class ContainerKillerTest {
+
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final List<String> happened = Collections.synchronizedList(new ArrayList<>());
+    private final Map<String, CountDownLatch> stopping = new ConcurrentHashMap<>();
+    private final AtomicReference<Pod> now = new AtomicReference<>();
+    private final ContainerKiller kills =
+            new ContainerKiller(
+                    uid -> now.get(),
+                    runtime(),
+                    new LifecycleHookRunner(new HandlerRunner(runtime()), events()),
+                    events(),
+                    threads,
+                    InstantSource.system());
+
+    /** Containers end when told by {@link #letEnd}, or when nothing is left of their time. */
+    private ContainerRuntime runtime() {
+        return (ContainerRuntime)
+                Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {ContainerRuntime.class},
+                        (proxy, method, arguments) ->
+                                switch (method.getName()) {
+                                    case "exec" -> hook((String) arguments[0]);
+                                    case "stopContainer" ->
+                                            stop((String) arguments[0], (Duration) arguments[1]);
+                                    default -> throw new UnsupportedOperationException();
+                                });
+    }
+
+    private ExecResult hook(String id) {
+        happened.add("hook " + name(id));
+        return new ExecResult(0, new byte[0], new byte[0]);
+    }
+
+    private Object stop(String id, Duration grace) throws InterruptedException {
+        happened.add("signal " + name(id));
+        if (grace.toSeconds() > 2) {
+            latch(name(id)).await();
+        } else {
+            letEnd(name(id));
+        }
+        return null;
+    }
+
+    private static String name(String id) {
+        return id.substring(0, id.indexOf('-'));
+    }
+
+    private CountDownLatch latch(String name) {
+        return stopping.computeIfAbsent(name, key -> new CountDownLatch(1));
+    }
+
+    private void letEnd(String name) {
+        latch(name).countDown();
+    }
+
+    private static PodEvents events() {
+        return new PodEvents() {
+            @Override
+            public void normal(Pod pod, String container, String reason, String message) {}
+
+            @Override
+            public void warning(Pod pod, String container, String reason, String message) {
+                throw new AssertionError(message);
+            }
+        };
+    }
+
+    @AfterEach
+    void stopThreads() {
+        threads.shutdownNow();
+    }
+
+    private static Container hooked(Container container) {
+        return new ContainerBuilder(container)
+                .withNewLifecycle()
+                .withNewPreStop()
+                .withNewExec()
+                .withCommand("true")
+                .endExec()
+                .endPreStop()
+                .endLifecycle()
+                .build();
+    }
+
+    private Thread kill(Pod pod) {
+        now.compareAndSet(null, pod);
+        var world = new FakePodRuntime(pod).sandbox(0, true);
+        for (var name : List.of("first", "second", "main")) {
+            world.running(name, 0);
+        }
+        var step =
+                PodActionPlanner.plan(world.view()).steps().stream()
+                        .filter(PodAction.KillContainers.class::isInstance)
+                        .findFirst()
+                        .orElseThrow();
+        return Thread.startVirtualThread(() -> kills.kill(pod, (PodAction.KillContainers) step, "10.0.0.9"));
+    }
+
+    private static Pod ending(long grace) {
+        return deleted(
+                withInits(
+                        pod("Always", hooked(container("main"))),
+                        hooked(sidecar("first")),
+                        hooked(sidecar("second"))),
+                grace);
+    }
+
+    private void await(String event) throws Exception {
+        Eventually.isTrue(Duration.ofSeconds(30), () -> happened.contains(event));
+    }
+
+    @Test
+    void runsAllHooksAtOnceAndEndsSidecarsInReverseOrder() throws Exception {
+        var killing = kill(ending(3600));
+        await("hook first");
+        await("hook second");
+        await("signal main");
+        assertThat(happened).doesNotContain("signal first", "signal second");
+        letEnd("main");
+        await("signal second");
+        assertThat(happened).doesNotContain("signal first");
+        letEnd("second");
+        await("signal first");
+        letEnd("first");
+        killing.join();
+    }
+
+    @Test
+    void signalsEverythingWhenTheTimeOfThePodIsOver() throws Exception {
+        kill(ending(0)).join();
+        assertThat(happened)
+                .containsExactlyInAnyOrder("signal main", "signal first", "signal second");
+    }
+
+    @Test
+    void hurriesWhenThePodIsDeletedAgainWithLessTime() throws Exception {
+        var killing = kill(ending(3600));
+        await("signal main");
+        kills.hasten(TestPods.UID, ending(3600));
+        assertThat(killing.isAlive()).isTrue();
+        kills.hasten(TestPods.UID, ending(0));
+        killing.join();
+        assertThat(happened).contains("signal first", "signal second");
+    }
+
+    /** The worker had planned with the older state when the newer one came. */
+    @Test
+    void hurriesWhenThePodGotLessTimeJustBefore() throws Exception {
+        now.set(ending(0));
+        kill(ending(3600)).join();
+        assertThat(happened).contains("signal main", "signal first", "signal second");
+    }
+
+    @Test
+    void hurriesWhenTheObjectOfThePodIsGone() throws Exception {
+        var killing = kill(ending(3600));
+        await("signal main");
+        kills.hasten("another", null);
+        assertThat(killing.isAlive()).isTrue();
+        kills.hasten(TestPods.UID, null);
+        killing.join();
+    }
+}

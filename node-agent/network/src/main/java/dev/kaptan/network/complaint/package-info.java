@@ -1,5 +1,0 @@
-/** Tells users by Events what is wrong with their objects; it never judges objects itself. */
-@NullMarked
-package dev.kaptan.network.complaint;
-
-import org.jspecify.annotations.NullMarked;

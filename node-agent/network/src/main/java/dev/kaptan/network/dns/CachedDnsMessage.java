@@ -1,0 +1,74 @@
+package dev.kaptan.network.dns;
+
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Type;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * An answer whose times to live count down, as those of a cache have to (RFC 1035 section 3.2.1).
+ *
+ * @param times offsets of all times to live in the message
+ */
+record CachedDnsMessage(byte[] wire, List<Integer> times, Instant received) {
+
+    private static final int HEADER_BYTES = 12;
+    private static final int POINTER = 0xc0;
+
+    static CachedDnsMessage of(Message message, Instant received) {
+        byte[] wire = message.toWire();
+        return new CachedDnsMessage(wire, times(ByteBuffer.wrap(wire)), received);
+    }
+
+    /** The codec has written the message, so it is whole. */
+    private static List<Integer> times(ByteBuffer wire) {
+        int questions = wire.getShort(4);
+        int records = wire.getShort(6) + wire.getShort(8) + wire.getShort(10);
+        wire.position(HEADER_BYTES);
+        for (int i = 0; i < questions; i++) {
+            skipName(wire);
+            wire.getInt();
+        }
+        var times = new ArrayList<Integer>();
+        for (int i = 0; i < records; i++) {
+            skipName(wire);
+            int type = Short.toUnsignedInt(wire.getShort());
+            wire.getShort();
+            if (type != Type.OPT) {
+                times.add(wire.position());
+            }
+            wire.getInt();
+            int length = Short.toUnsignedInt(wire.getShort());
+            wire.position(wire.position() + length);
+        }
+        return List.copyOf(times);
+    }
+
+    private static void skipName(ByteBuffer wire) {
+        int length = Byte.toUnsignedInt(wire.get());
+        while (length > 0 && length < POINTER) {
+            wire.position(wire.position() + length);
+            length = Byte.toUnsignedInt(wire.get());
+        }
+        if (length >= POINTER) {
+            wire.get();
+        }
+    }
+
+    int bytes() {
+        return wire.length;
+    }
+
+    /** A copy with what is left of its times. */
+    Message at(Instant now) throws IOException {
+        int age = (int) Duration.between(received, now).toSeconds();
+        var copy = ByteBuffer.wrap(wire.clone());
+        times.forEach(at -> copy.putInt(at, Math.max(0, copy.getInt(at) - age)));
+        return new Message(copy.array());
+    }
+}

@@ -1,0 +1,156 @@
+package dev.kaptan.network.gateway;
+
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.gateway.GatewayReferenceResolver;
+import dev.kaptan.client.gateway.Hostnames;
+import dev.kaptan.client.gateway.ResolvedGateway;
+import dev.kaptan.client.gateway.ResolvedRoute;
+import dev.kaptan.client.gateway.RouteAttachment;
+import dev.kaptan.network.http.HttpRouter;
+import dev.kaptan.network.http.RoutingDecision;
+
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
+
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Request;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The routes of one port of a Gateway. A request belongs to the listener with the most specific
+ * host, and to no other; there the most specific host of a route comes first, then the most
+ * specific match.
+ */
+final class GatewayPortRouter implements HttpRouter {
+
+    /** The oldest first: it has its way where rules are equal. */
+    static final Comparator<ResolvedRoute> BY_AGE =
+            Comparator.<ResolvedRoute, String>comparing(each ->
+                            String.valueOf(each.route().getMetadata().getCreationTimestamp()))
+                    .thenComparing(each -> ObjectKey.of(each.route()).toString());
+
+    private record MatchAction(RequestMatch match, HttpRouteRuleAction action) {}
+
+    /** By the host of the listener, then by that of the route. */
+    private final Map<String, Map<String, List<MatchAction>>> listeners = new HashMap<>();
+
+    private GatewayPortRouter() {}
+
+    /**
+     * @param routes in the order of {@link #BY_AGE}
+     * @param random chooses a number below another
+     * @return by port
+     */
+    static Map<Integer, GatewayPortRouter> of(
+            ResolvedGateway gateway,
+            List<ResolvedRoute> routes,
+            GatewayReferenceResolver references,
+            IntUnaryOperator random) {
+        var ports = new HashMap<Integer, GatewayPortRouter>();
+        for (var listener : gateway.served()) {
+            ports.computeIfAbsent(listener.listener().getPort(), absent -> new GatewayPortRouter())
+                    .listeners
+                    .put(listener.host(), new HashMap<>());
+        }
+        for (var route : routes) {
+            var taken = taken(route.route(), gateway, references);
+            if (!taken.isEmpty()) {
+                add(route, taken, ports, random);
+            }
+        }
+        ports.values().forEach(GatewayPortRouter::sort);
+        return ports;
+    }
+
+    /**
+     * The listeners that take a route, each once: 32 references to the same 64 listeners would
+     * otherwise multiply the rules of one route until they fill the memory.
+     */
+    static List<RouteAttachment.ListenerHostnames> taken(
+            HTTPRoute route, ResolvedGateway gateway, GatewayReferenceResolver references) {
+        var key = ObjectKey.of(gateway.gateway());
+        return route.getSpec().getParentRefs().stream()
+                .filter(each -> key.equals(RouteAttachment.gatewayOf(route, each)))
+                .map(each -> RouteAttachment.of(route, each, gateway, references))
+                .flatMap(each ->
+                        each instanceof RouteAttachment.Attached(var listeners)
+                                ? listeners.stream()
+                                : Stream.empty())
+                .filter(hosts -> hosts.listener().served())
+                .distinct()
+                .toList();
+    }
+
+    private static void add(
+            ResolvedRoute route,
+            List<RouteAttachment.ListenerHostnames> taken,
+            Map<Integer, GatewayPortRouter> ports,
+            IntUnaryOperator random) {
+        for (var rule : route.rules()) {
+            var matches =
+                    rule.rule().getMatches().stream()
+                            .map(RequestMatch::of)
+                            .filter(Objects::nonNull)
+                            .toList();
+            for (var hosts : taken) {
+                int number = hosts.listener().listener().getPort();
+                var port = ports.get(number);
+                var names = port == null ? null : port.listeners.get(hosts.listener().host());
+                if (names != null) {
+                    var action = new HttpRouteRuleAction(rule, number, random);
+                    var ways = matches.stream().map(match -> new MatchAction(match, action)).toList();
+                    hosts.names()
+                            .forEach(name ->
+                                    names.computeIfAbsent(name, absent -> new ArrayList<>())
+                                            .addAll(ways));
+                }
+            }
+        }
+    }
+
+    /** A stable sort: the order of routes and rules decides between equal matches. */
+    private void sort() {
+        listeners
+                .values()
+                .forEach(names ->
+                        names.values()
+                                .forEach(ways ->
+                                        ways.sort(
+                                                Comparator.comparing(
+                                                        MatchAction::match, RequestMatch.ORDER))));
+    }
+
+    @Override
+    public RoutingDecision find(Request request) {
+        var names = Hostnames.namesOf(Request.getServerName(request).toLowerCase(Locale.ROOT));
+        for (var listener : names) {
+            var routes = listeners.get(listener);
+            if (routes != null) {
+                return find(request, names, routes);
+            }
+        }
+        return new RoutingDecision.Reject(
+                HttpStatus.NOT_FOUND_404, "the Gateway has no listener for this host");
+    }
+
+    private static RoutingDecision find(
+            Request request, List<String> names, Map<String, List<MatchAction>> routes) {
+        for (var name : names) {
+            for (var way : routes.getOrDefault(name, List.of())) {
+                if (way.match().matches(request)) {
+                    return way.action().apply(request, way.match().path());
+                }
+            }
+        }
+        return new RoutingDecision.Reject(
+                HttpStatus.NOT_FOUND_404, "no HTTPRoute has a rule for this request");
+    }
+}

@@ -1,0 +1,34 @@
+package dev.kaptan.network.gateway;
+
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPHeaderFilter;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRouteFilter;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Changes headers as filters of a route say. */
+record HeaderModifier(List<HTTPHeaderFilter> filters) implements Consumer<HttpFields.Mutable> {
+
+    /**
+     * @param kind which of a filter's changes are meant
+     */
+    static HeaderModifier of(
+            List<HTTPRouteFilter> filters,
+            Function<HTTPRouteFilter, @Nullable HTTPHeaderFilter> kind) {
+        return new HeaderModifier(filters.stream().map(kind).filter(Objects::nonNull).toList());
+    }
+
+    @Override
+    public void accept(HttpFields.Mutable headers) {
+        for (var filter : filters) {
+            filter.getSet().forEach(each -> headers.put(each.getName(), each.getValue()));
+            filter.getAdd().forEach(each -> headers.add(each.getName(), each.getValue()));
+            filter.getRemove().forEach(headers::remove);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package dev.kaptan.network.http;
+
+import io.fabric8.kubernetes.api.model.Secret;
+
+import org.springframework.boot.ssl.pem.PemContent;
+
+import java.nio.charset.StandardCharsets;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/** A certificate with its chain and key, as a Secret of type {@code kubernetes.io/tls} has them. */
+public record TlsCertificate(List<X509Certificate> chain, PrivateKey key) {
+
+    public TlsCertificate {
+        chain = List.copyOf(chain);
+    }
+
+    /**
+     * @throws IllegalArgumentException with the reason if it has no usable pair
+     */
+    public static TlsCertificate of(Secret secret) {
+        var data = secret.getData();
+        var chain = pem(data, "tls.crt").getCertificates();
+        var key = pem(data, "tls.key").getPrivateKey();
+        if (chain == null || chain.isEmpty() || key == null) {
+            throw new IllegalArgumentException("it has no certificate or no key");
+        }
+        return new TlsCertificate(chain, key);
+    }
+
+    private static PemContent pem(Map<String, String> data, String name) {
+        var text = data == null ? null : data.get(name);
+        if (text == null || text.isEmpty()) {
+            throw new IllegalArgumentException(name + " is missing");
+        }
+        try {
+            var decoded = new String(Base64.getDecoder().decode(text), StandardCharsets.US_ASCII);
+            return PemContent.of(decoded);
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(name + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

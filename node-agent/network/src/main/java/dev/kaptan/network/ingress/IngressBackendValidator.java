@@ -1,0 +1,78 @@
+package dev.kaptan.network.ingress;
+
+import dev.kaptan.client.cache.ObjectKey;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressBackend;
+import io.fabric8.kubernetes.api.model.networking.v1.ServiceBackendPort;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Says why requests for a backend reach nobody, whatever its Pods do. Pure. */
+final class IngressBackendValidator {
+
+    private IngressBackendValidator() {}
+
+    /** All that an Ingress names. */
+    static List<IngressBackend> backends(Ingress ingress) {
+        var spec = ingress.getSpec();
+        return Stream.concat(
+                        Stream.ofNullable(spec.getDefaultBackend()),
+                        spec.getRules().stream()
+                                .filter(rule -> rule.getHttp() != null)
+                                .flatMap(rule -> rule.getHttp().getPaths().stream())
+                                .flatMap(path -> Stream.ofNullable(path.getBackend())))
+                .distinct()
+                .toList();
+    }
+
+    /** Null for a backend that is no Service. */
+    static @Nullable ObjectKey serviceOf(Ingress ingress, IngressBackend backend) {
+        var service = backend.getService();
+        return service == null
+                ? null
+                : new ObjectKey(ingress.getMetadata().getNamespace(), service.getName());
+    }
+
+    /** Null if nothing is wrong. */
+    static @Nullable String of(
+            Ingress ingress,
+            IngressBackend backend,
+            Function<ObjectKey, @Nullable Service> services) {
+        var key = serviceOf(ingress, backend);
+        if (key == null) {
+            var resource = backend.getResource();
+            return "the backend %s is not served: only Services are"
+                    .formatted(
+                            resource == null
+                                    ? "without a Service"
+                                    : resource.getKind() + " " + resource.getName());
+        }
+        var service = services.apply(key);
+        if (service == null) {
+            return "the Service %s does not exist".formatted(key);
+        }
+        if ("ExternalName".equals(service.getSpec().getType())) {
+            return "the Service %s is of type ExternalName, which is not served".formatted(key);
+        }
+        var port = backend.getService().getPort();
+        return port == null || has(service, port)
+                ? null
+                : "the Service %s has no port %s"
+                        .formatted(
+                                key, port.getNumber() == null ? port.getName() : port.getNumber());
+    }
+
+    private static boolean has(Service service, ServiceBackendPort wanted) {
+        return service.getSpec().getPorts().stream()
+                .anyMatch(port ->
+                        wanted.getNumber() == null
+                                ? String.valueOf(wanted.getName()).equals(port.getName())
+                                : wanted.getNumber().equals(port.getPort()));
+    }
+}

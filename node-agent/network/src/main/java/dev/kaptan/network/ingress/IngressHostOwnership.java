@@ -1,0 +1,108 @@
+package dev.kaptan.network.ingress;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Assigns each host to the namespace of the oldest Ingress that names it in a rule or a TLS entry.
+ * Rules without a host belong to no namespace.
+ *
+ * @param ingresses the oldest first
+ * @param namespaces by host in lower case
+ */
+record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespaces) {
+
+    private static final Comparator<Ingress> OLDEST_FIRST =
+            Comparator.<Ingress, String>comparing(each ->
+                            requireNonNullElse(each.getMetadata().getCreationTimestamp(), ""))
+                    .thenComparing(each -> each.getMetadata().getNamespace())
+                    .thenComparing(each -> each.getMetadata().getName());
+
+    static IngressHostOwnership of(Collection<Ingress> ingresses) {
+        var sorted = ingresses.stream().sorted(OLDEST_FIRST).toList();
+        var namespaces = new HashMap<String, String>();
+        for (var ingress : sorted) {
+            Stream.concat(ruleHosts(ingress), tlsHosts(ingress))
+                    .filter(host -> !host.equals(IngressRouter.ANY))
+                    .forEach(host ->
+                            namespaces.putIfAbsent(host, ingress.getMetadata().getNamespace()));
+        }
+        return new IngressHostOwnership(sorted, Map.copyOf(namespaces));
+    }
+
+    /**
+     * In lower case; {@link IngressRouter#ANY} for none.
+     */
+    static String normalized(@Nullable String host) {
+        return requireNonNullElse(host, IngressRouter.ANY).toLowerCase(Locale.ROOT);
+    }
+
+    private static Stream<String> ruleHosts(Ingress ingress) {
+        return ingress.getSpec().getRules().stream()
+                .map(IngressRule::getHost)
+                .map(IngressHostOwnership::normalized);
+    }
+
+    private static Stream<String> tlsHosts(Ingress ingress) {
+        return ingress.getSpec().getTls().stream()
+                .flatMap(tls -> tls.getHosts().stream())
+                .map(IngressHostOwnership::normalized);
+    }
+
+    /** Whether the Ingress may serve a normalized host. */
+    boolean allows(Ingress ingress, String host) {
+        var owner = namespaces.get(host);
+        return owner == null || owner.equals(ingress.getMetadata().getNamespace());
+    }
+
+    /**
+     * The hosts that the Ingress names but another namespace owns. A wildcard certificate is no
+     * conflict: it still serves the hosts of its own namespace.
+     */
+    List<String> conflicts(Ingress ingress) {
+        return Stream.concat(
+                        ruleHosts(ingress), tlsHosts(ingress).filter(host -> !host.startsWith("*")))
+                .filter(host -> !allows(ingress, host))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Chooses a certificate for each host among those of the namespace that owns it, and the oldest
+     * one without hosts as the default.
+     *
+     * @param offered in the order of {@link #ingresses}
+     */
+    <T> Map<String, T> certificates(List<CertificateCandidate<T>> offered) {
+        var byNamespace = new HashMap<List<String>, T>();
+        var chosen = new HashMap<String, T>();
+        for (var offer : offered) {
+            byNamespace.putIfAbsent(List.of(offer.namespace(), offer.host()), offer.certificate());
+            if (offer.host().equals(IngressRouter.ANY)) {
+                chosen.putIfAbsent(IngressRouter.ANY, offer.certificate());
+            }
+        }
+        namespaces.forEach((host, namespace) ->
+                IngressRouter.hosts(host).stream()
+                        .flatMap(name ->
+                                Stream.ofNullable(byNamespace.get(List.of(namespace, name))))
+                        .findFirst()
+                        .ifPresent(certificate -> chosen.put(host, certificate)));
+        return Map.copyOf(chosen);
+    }
+
+    /** A certificate that an Ingress of a namespace names for a normalized host. */
+    record CertificateCandidate<T>(String namespace, String host, T certificate) {}
+}

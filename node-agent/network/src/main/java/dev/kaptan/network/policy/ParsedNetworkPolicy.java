@@ -1,0 +1,194 @@
+package dev.kaptan.network.policy;
+
+import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.network.policy.IntervalSet.Range;
+import dev.kaptan.network.policy.PolicyRule.RulePeer;
+import dev.kaptan.network.policy.PolicyRule.RulePort;
+import dev.kaptan.network.proxy.Ipv4Addresses;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
+
+
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A NetworkPolicy.
+ *
+ * @param pods that it is about, in its namespace
+ * @param allowed what it lets through on each way that it closes
+ */
+record ParsedNetworkPolicy(String namespace, LabelSelector pods, Map<Direction, List<PolicyRule>> allowed) {
+
+    private static final LabelSelector ALL = new LabelSelector();
+    private static final Range ALL_PORTS = new Range(0, 65_535);
+
+    ParsedNetworkPolicy {
+        allowed = Map.copyOf(allowed);
+    }
+
+    private record SpecRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {}
+
+    /**
+     * A policy whose rules are too large or cannot be understood isolates its Pods and allows
+     * nothing.
+     *
+     * @param rejected gets the reason in that case
+     * @throws IllegalArgumentException if the selector of its own Pods cannot be understood
+     */
+    static ParsedNetworkPolicy of(NetworkPolicy policy, Consumer<String> rejected) {
+        var namespace = policy.getMetadata().getNamespace();
+        var spec = requireNonNullElseGet(policy.getSpec(), NetworkPolicySpec::new);
+        var pods = checked(spec.getPodSelector());
+        var rules = rules(spec);
+        var allowed = new EnumMap<Direction, List<PolicyRule>>(Direction.class);
+        try {
+            requireSmall(rules.values().stream().flatMap(List::stream).toList());
+            rules.forEach((way, some) ->
+                    allowed.put(
+                            way, some.stream().map(rule -> allowance(namespace, rule)).toList()));
+            var whole = new ParsedNetworkPolicy(namespace, pods, allowed);
+            PolicyLimits.require(
+                    whole.groups().distinct().count(),
+                    PolicyLimits.MAX_POD_SETS,
+                    "different lists of selectors or named ports");
+            return whole;
+        } catch (IllegalArgumentException e) {
+            rejected.accept(String.valueOf(e.getMessage()));
+            rules.keySet().forEach(way -> allowed.put(way, List.of()));
+            return new ParsedNetworkPolicy(namespace, pods, allowed);
+        }
+    }
+
+    /** By the ways that the policy closes. */
+    private static Map<Direction, List<SpecRule>> rules(NetworkPolicySpec spec) {
+        var rules = new EnumMap<Direction, List<SpecRule>>(Direction.class);
+        var types = requireNonNullElse(spec.getPolicyTypes(), List.<String>of());
+        if (types.isEmpty() || types.contains("Ingress")) {
+            rules.put(
+                    Direction.ARRIVING,
+                    spec.getIngress().stream()
+                            .map(rule -> new SpecRule(rule.getFrom(), rule.getPorts()))
+                            .toList());
+        }
+        if (types.isEmpty() ? !spec.getEgress().isEmpty() : types.contains("Egress")) {
+            rules.put(
+                    Direction.LEAVING,
+                    spec.getEgress().stream()
+                            .map(rule -> new SpecRule(rule.getTo(), rule.getPorts()))
+                            .toList());
+        }
+        return rules;
+    }
+
+    private static void requireSmall(List<SpecRule> rules) {
+        PolicyLimits.require(rules.size(), PolicyLimits.MAX_RULES, "rules");
+        PolicyLimits.require(
+                rules.stream()
+                        .mapToLong(rule -> PolicyLimits.entries(rule.peers(), rule.ports()))
+                        .sum(),
+                PolicyLimits.MAX_ENTRIES,
+                "peers, ports and selector terms");
+    }
+
+    private static PolicyRule allowance(String namespace, SpecRule rule) {
+        return new PolicyRule(
+                rule.peers().isEmpty()
+                        ? List.of(new RulePeer.AnyPeer())
+                        : peers(namespace, rule.peers()),
+                ports(rule.ports()));
+    }
+
+    private static List<RulePeer> peers(String namespace, List<NetworkPolicyPeer> peers) {
+        var ranges = new ArrayList<Range>();
+        var selectors = new ArrayList<PodSet.PeerSelector>();
+        for (var peer : peers) {
+            var block = peer.getIpBlock();
+            var namespaces = peer.getNamespaceSelector();
+            if (block == null) {
+                selectors.add(
+                        new PodSet.PeerSelector(
+                                namespaces == null ? null : checked(namespaces),
+                                checked(peer.getPodSelector())));
+            } else {
+                ranges(List.of(block.getCidr()))
+                        .forEach(range -> ranges.addAll(range.without(ranges(block.getExcept()))));
+            }
+        }
+        var merged = new ArrayList<RulePeer>();
+        if (!selectors.isEmpty()) {
+            merged.add(new RulePeer.PodPeer(PodSet.SelectorSet.of(namespace, selectors)));
+        }
+        if (!ranges.isEmpty()) {
+            merged.add(new RulePeer.IpBlockPeer(IntervalSet.ofAddresses(ranges)));
+        }
+        return merged;
+    }
+
+    /** Blocks of IPv6 have none of the Pods' packets. */
+    private static List<Range> ranges(List<String> cidrs) {
+        return Ipv4Addresses.disjoint(cidrs).stream().map(Range::of).toList();
+    }
+
+    private static List<RulePort> ports(List<NetworkPolicyPort> ports) {
+        var numbers = new TreeMap<String, List<Range>>();
+        var names = new HashSet<String>();
+        for (var port : ports) {
+            var protocol = requireNonNullElse(port.getProtocol(), "TCP").toLowerCase(Locale.ROOT);
+            var wanted = port.getPort();
+            if (wanted != null && wanted.getStrVal() != null) {
+                names.add(PodSet.NamedPortSet.key(protocol, wanted.getStrVal()));
+            } else {
+                numbers.computeIfAbsent(protocol, _ -> new ArrayList<>())
+                        .add(
+                                wanted == null
+                                        ? ALL_PORTS
+                                        : new Range(
+                                                wanted.getIntVal(),
+                                                requireNonNullElse(
+                                                        port.getEndPort(), wanted.getIntVal())));
+            }
+        }
+        var merged = new ArrayList<RulePort>();
+        numbers.forEach((protocol, ranges) ->
+                merged.add(new RulePort.NumericPorts(protocol, IntervalSet.ofPorts(ranges))));
+        if (!names.isEmpty()) {
+            merged.add(new RulePort.NamedPorts(PodSet.NamedPortSet.of(names)));
+        }
+        return merged;
+    }
+
+    /** Selectors are tried here, so that a strange one harms its own policy alone. */
+    private static LabelSelector checked(@Nullable LabelSelector selector) {
+        if (selector == null) {
+            return ALL;
+        }
+        for (var requirement : selector.getMatchExpressions()) {
+            LabelSelectors.matches(new LabelSelector(List.of(requirement), null), Map.of());
+        }
+        return selector;
+    }
+
+    boolean isAbout(PolicyPod pod) {
+        return pod.namespace().equals(namespace) && LabelSelectors.matches(pods, pod.labels());
+    }
+
+    Stream<PodSet> groups() {
+        return allowed.values().stream().flatMap(List::stream).flatMap(PolicyRule::groups);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.kaptan.network.proxy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The host of this process, in the network namespace of the calling thread. */
+public final class LocalHostAccess implements HostAccess {
+
+    private static final long PATIENCE_SECONDS = 60;
+
+    private final List<Path> folders;
+
+    /** Finds programs on the {@code PATH}, or where distributions keep those for root. */
+    public LocalHostAccess() {
+        this(List.of());
+    }
+
+    /**
+     * @param first folders whose programs take precedence over the host's
+     */
+    public LocalHostAccess(List<Path> first) {
+        var path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
+        var others = Stream.of(path.split(":")).filter(each -> each.startsWith("/")).map(Path::of);
+        this.folders = Stream.concat(first.stream(), others).toList();
+    }
+
+    private ProcessBuilder process(List<String> command) throws IOException {
+        var name = command.getFirst();
+        var program =
+                folders.stream()
+                        .map(folder -> folder.resolve(name))
+                        .filter(file -> Files.isExecutable(file) && Files.isRegularFile(file))
+                        .findFirst()
+                        .orElseThrow(
+                                () -> new IOException("the program " + name + " is not installed"));
+        return new ProcessBuilder(
+                Stream.concat(Stream.of(program.toString()), command.stream().skip(1)).toList());
+    }
+
+    @Override
+    public String changeRules(String script) throws IOException, InterruptedException {
+        var process = process(List.of("nft", "-f", "-")).redirectErrorStream(true).start();
+        try {
+            try (var input = process.getOutputStream()) {
+                input.write(script.getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                // it ended before it had read everything, and says why
+            }
+            var output =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+                throw new IOException(firstLine(output));
+            }
+            return output;
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static String firstLine(String output) {
+        return output.strip().lines().findFirst().orElse("nft failed and does not say why");
+    }
+
+    @Override
+    public boolean run(List<String> command) throws InterruptedException {
+        try {
+            return process(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .start()
+                            .waitFor()
+                    == 0;
+        } catch (IOException e) {
+            return false; // there is no such program
+        }
+    }
+
+    @Override
+    public void setSwitch(Path file, boolean on) throws IOException {
+        Files.writeString(file, on ? "1" : "0");
+    }
+}

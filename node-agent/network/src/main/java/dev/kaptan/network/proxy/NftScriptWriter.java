@@ -1,0 +1,178 @@
+package dev.kaptan.network.proxy;
+
+import dev.kaptan.network.proxy.ServiceChain.FrontendType;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the table as {@code nft -f} reads it. Services are elements of a few maps, so that the
+ * cost of a change depends on neither their number nor that of their endpoints (compare KEP-3866,
+ * where each Service has a chain).
+ */
+final class NftScriptWriter {
+
+    /** A set is filled in steps: nft takes long for a line of a megabyte. */
+    private static final int STEP = 2_000;
+
+    /**
+     * An agent that starts reads them all and writes them again, for which nft takes some 5 s of
+     * CPU time and 100 MB. Further clients get an endpoint by chance each time.
+     */
+    private static final int MOST_CLIENTS = 65_536;
+
+    private static final String MAPS =
+            """
+            map %1$sservices { type %2$s : verdict; }
+            map %1$soutside { type %2$s : verdict; }
+            set %1$srefused { type %2$s; }
+            map %1$ssticky_ports { type %2$s : mark; }
+            map %1$schoices { type %2$s . mark : classid; }
+            map %1$slocal_choices { type %2$s . mark : classid; }
+            map %1$sknown { type %2$s . classid : ipv4_addr . inet_service; }
+            map %1$slocal_known { type %2$s . classid : ipv4_addr . inet_service; }
+            """;
+
+    /**
+     * A protocol each: nft 1.0.6 takes {@code th dport}, which stands for all of them, but reads it
+     * back from the kernel as a contradiction to {@code ip daddr}.
+     */
+    private static final String ENDPOINTS =
+            """
+            map %1$s { typeof %2$s . numgen random mod 2 : ip daddr . %3$s dport; }
+            """;
+
+    private final ProxySettings settings;
+
+    NftScriptWriter(ProxySettings settings) {
+        this.settings = settings;
+    }
+
+    /**
+     * Replaces the table by one with these contents alone.
+     *
+     * @param clients that the table remembers, each with its endpoint
+     */
+    String whole(NftTransaction contents, List<NftElement> clients) {
+        var text = new StringBuilder(remove(settings.table())).append(empty());
+        text.append(change(contents));
+        elements(text, "add", clients);
+        return text.toString();
+    }
+
+    /** Prints the clients that the table remembers; fails where there is no table. */
+    String clients() {
+        return "list map ip %s %s\n".formatted(settings.table(), SessionAffinityChain.CLIENTS);
+    }
+
+    /** Removes a table and its IPv6 counterpart, whether they exist or not. */
+    static String remove(String table) {
+        return (Ipv6DropChain.isNeeded() ? Stream.of("ip", "ip6") : Stream.of("ip"))
+                .map(family -> "table %1$s %2$s\ndelete table %1$s %2$s\n".formatted(family, table))
+                .collect(joining());
+    }
+
+    /** Fails where the table is gone. */
+    String look() {
+        return "list chain ip %s lead\n".formatted(settings.table());
+    }
+
+    String change(NftTransaction transaction) {
+        var text = new StringBuilder();
+        var table = "ip " + settings.table();
+        transaction.needed().forEach(each -> text.append(each.create(table)));
+        elements(text, "delete", transaction.removed());
+        elements(text, "add", transaction.added());
+        transaction.dropped().forEach(each -> text.append(each.remove(table)));
+        return text.toString();
+    }
+
+    private void elements(StringBuilder text, String verb, List<NftElement> elements) {
+        elements.stream()
+                .collect(groupingBy(NftElement::set, LinkedHashMap::new, Collectors.toList()))
+                .forEach((set, all) -> {
+                    for (int from = 0; from < all.size(); from += STEP) {
+                        var step = all.subList(from, Math.min(from + STEP, all.size()));
+                        text.append(
+                                "%s element ip %s %s { %s }\n"
+                                        .formatted(
+                                                verb,
+                                                settings.table(),
+                                                set,
+                                                step.stream()
+                                                        .map(NftElement::text)
+                                                        .collect(joining(", "))));
+                    }
+                });
+    }
+
+    private String empty() {
+        var text =
+                new StringBuilder(
+                        "table ip "
+                                + settings.table()
+                                + " {\n"
+                                + sets()
+                                + new BaseChains(settings).text()
+                                + "}\n");
+        var dns = settings.dns();
+        if (dns != null) {
+            elements(
+                    text,
+                    "add",
+                    Stream.of("udp", "tcp")
+                            .map(protocol ->
+                                    "%s . %s . %d"
+                                            .formatted(
+                                                    settings.bridgeAddress(), protocol, dns.port()))
+                            .map(key -> NftElement.of("dns_server", key))
+                            .toList());
+        }
+        return text.toString();
+    }
+
+    private String sets() {
+        return """
+        set pods { type ipv4_addr; flags interval; elements = { %s }; }
+        set service_network { type ipv4_addr; flags interval; elements = { %s }; }
+        set cluster_addresses { type ipv4_addr; }
+        set listening { type ipv4_addr . inet_proto . inet_service; }
+        set dns_server { type ipv4_addr . inet_proto . inet_service; }
+        set http_proxies { type ipv4_addr . inet_proto . inet_service; }
+        map aliases { type ipv4_addr . inet_proto . inet_service : ipv4_addr; }
+        map host_ports { type inet_proto . inet_service : ipv4_addr . inet_service; }
+        map bound_host_ports { type ipv4_addr . inet_proto . inet_service : ipv4_addr . inet_service; }
+        set hairpin { type ipv4_addr . ipv4_addr; }
+        set guarded { type ipv4_addr . inet_proto . inet_service; }
+        set allowed { type ipv4_addr . inet_proto . inet_service . ipv4_addr; flags interval; }
+        map flows { type ipv4_addr : mark; }
+        map %s { type ipv4_addr . inet_proto . mark : classid; size %d; flags dynamic,timeout; }
+        """
+                        .formatted(
+                                settings.podNetwork(),
+                                settings.serviceNetwork(),
+                                SessionAffinityChain.CLIENTS,
+                                MOST_CLIENTS)
+                + MAPS.formatted("", "ipv4_addr . inet_proto . inet_service")
+                + MAPS.formatted("node_port_", "inet_proto . inet_service")
+                + Arrays.stream(FrontendType.values()).map(NftScriptWriter::endpoints).collect(joining());
+    }
+
+    private static String endpoints(FrontendType side) {
+        return ServiceChain.PROTOCOLS.stream()
+                .flatMap(protocol ->
+                        Stream.of("_endpoints", "_local_endpoints")
+                                .map(name ->
+                                        ENDPOINTS.formatted(
+                                                side.set(protocol + name),
+                                                side.key(protocol),
+                                                protocol)))
+                .collect(joining());
+    }
+}

@@ -1,0 +1,181 @@
+package dev.kaptan.network.dns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Questions as containers ask them, with the answers that CoreDNS gives for such Services. */
+class DnsResponderTest {
+
+    private final FakeServices services =
+            new FakeServices(
+                    List.of(
+                            service("web", "10.96.0.20", "http", 80),
+                            service("db", "None", "sql", 5432),
+                            service("idle", "None", "sql", 5432),
+                            external("mirror", "www.example.com"),
+                            external("ring", "ring.default.svc.cluster.local")),
+                    List.of(slice("db", "db-0", "10.244.0.5"), slice("db", null, "10.244.0.6")));
+
+    private final DnsResponder answering =
+            new DnsResponder(new ClusterZone("cluster.local", services), this::outside);
+
+    private Message outside(Message question, boolean overTcp) throws IOException {
+        var name = question.getQuestion().getName();
+        if (name.toString().startsWith("dead")) {
+            throw new IOException("nobody answers");
+        }
+        var answer = DnsResponder.reply(question, Rcode.NOERROR);
+        answer.addRecord(
+                new ARecord(name, DClass.IN, 60, InetAddress.getByName("192.0.2.1")),
+                Section.ANSWER);
+        return answer;
+    }
+
+    private static Service service(String name, String address, String port, int number) {
+        return new ServiceBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName(name)
+                .endMetadata()
+                .withNewSpec()
+                .withClusterIP(address)
+                .addNewPort()
+                .withName(port)
+                .withProtocol("TCP")
+                .withPort(number)
+                .endPort()
+                .endSpec()
+                .build();
+    }
+
+    private static Service external(String name, String target) {
+        var service = service(name, null, "none", 1);
+        service.getSpec().setType("ExternalName");
+        service.getSpec().setExternalName(target);
+        return service;
+    }
+
+    private static EndpointSlice slice(String service, String host, String address) {
+        return new EndpointSliceBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .addToLabels("kubernetes.io/service-name", service)
+                .endMetadata()
+                .withAddressType("IPv4")
+                .addNewEndpoint()
+                .withAddresses(address)
+                .withHostname(host)
+                .endEndpoint()
+                .addNewPort()
+                .withName("sql")
+                .withProtocol("TCP")
+                .withPort(5432)
+                .endPort()
+                .build();
+    }
+
+    private Message ask(String name, int type) throws IOException {
+        var query = Message.newQuery(Record.newRecord(Name.fromString(name), type, DClass.IN));
+        return new Message(answering.answer(query, false).toWire());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "web.default.svc.cluster.local., A, NOERROR, 10.96.0.20",
+        "WEB.Default.svc.CLUSTER.local., A, NOERROR, 10.96.0.20",
+        "web.default.svc.cluster.local., AAAA, NOERROR, ",
+        "web.default.svc.cluster.local., SRV, NOERROR, 0 100 80 web.default.svc.cluster.local.",
+        "_http._tcp.web.default.svc.cluster.local., SRV, NOERROR, 0 100 80"
+                + " web.default.svc.cluster.local.",
+        "_http._udp.web.default.svc.cluster.local., SRV, NXDOMAIN, ",
+        "_https._tcp.web.default.svc.cluster.local., SRV, NXDOMAIN, ",
+        "gone.default.svc.cluster.local., A, NXDOMAIN, ",
+        "web.other.svc.cluster.local., A, NXDOMAIN, ",
+        "x.web.default.svc.cluster.local., A, NXDOMAIN, ",
+        "default.svc.cluster.local., A, NOERROR, ",
+        "other.svc.cluster.local., A, NXDOMAIN, ",
+        "svc.cluster.local., A, NOERROR, ",
+        "cluster.local., A, NOERROR, ",
+        "www.example.com.cluster.local., A, NXDOMAIN, ",
+        "db.default.svc.cluster.local., A, NOERROR, 10.244.0.5|10.244.0.6",
+        "db-0.db.default.svc.cluster.local., A, NOERROR, 10.244.0.5",
+        "10-244-0-6.db.default.svc.cluster.local., A, NOERROR, 10.244.0.6",
+        "_sql._tcp.db.default.svc.cluster.local., SRV, NOERROR, 0 100 5432"
+                + " db-0.db.default.svc.cluster.local.|0 100 5432"
+                + " 10-244-0-6.db.default.svc.cluster.local.",
+        "idle.default.svc.cluster.local., A, NXDOMAIN, ",
+        "10-244-0-9.default.pod.cluster.local., A, NOERROR, 10.244.0.9",
+        "10-244-0-999.default.pod.cluster.local., A, NXDOMAIN, ",
+        "mirror.default.svc.cluster.local., A, NOERROR, www.example.com.|192.0.2.1",
+        "ring.default.svc.cluster.local., A, NOERROR, ring.default.svc.cluster.local.",
+        "20.0.96.10.in-addr.arpa., PTR, NOERROR, web.default.svc.cluster.local.",
+        "5.0.244.10.in-addr.arpa., PTR, NOERROR, db-0.db.default.svc.cluster.local.",
+        "www.example.com., A, NOERROR, 192.0.2.1",
+        "dead.example.com., A, SERVFAIL, "
+    })
+    void answers(String name, String type, String code, String data) throws IOException {
+        var answer = ask(name, Type.value(type));
+
+        assertThat(Rcode.string(answer.getRcode())).isEqualTo(code);
+        assertThat(answer.getSection(Section.ANSWER).stream().map(Record::rdataToString))
+                .containsExactlyInAnyOrder(data == null ? new String[0] : data.split("\\|"));
+    }
+
+    @Test
+    void aMissingNameMayBeRememberedForSeconds() throws IOException {
+        for (var missing : List.of("gone.default", "web.default")) {
+            var answer = ask(missing + ".svc.cluster.local.", Type.AAAA);
+            assertThat(answer.getSection(Section.AUTHORITY))
+                    .singleElement()
+                    .satisfies(soa -> assertThat(soa.getTTL()).isEqualTo(5));
+        }
+    }
+
+    @Test
+    void whatIsNoQuestionIsRefused() {
+        var update = new Message(7);
+        update.getHeader().setOpcode(Opcode.UPDATE);
+        assertThat(answering.answer(update, false).getRcode()).isEqualTo(Rcode.NOTIMP);
+        assertThat(answering.answer(new Message(7), false).getRcode()).isEqualTo(Rcode.FORMERR);
+    }
+
+    @Test
+    void aLongAnswerIsCutWhereADatagramEnds() throws IOException {
+        services.add(
+                IntStream.range(0, 200)
+                        .mapToObj(i -> slice("db", "db-" + (i + 1), "10.244.1." + i))
+                        .collect(Collectors.toList()));
+        var whole = ask("db.default.svc.cluster.local.", Type.A);
+        assertThat(whole.getSection(Section.ANSWER)).hasSize(202);
+
+        var cut = DnsListener.fitting(whole, 512);
+
+        assertThat(cut).hasSizeBetween(480, 512);
+        assertThat(new Message(cut).getHeader().getFlag(Flags.TC)).isTrue();
+        assertThat(new Message(cut).getSection(Section.ANSWER)).hasSizeGreaterThan(20);
+    }
+}

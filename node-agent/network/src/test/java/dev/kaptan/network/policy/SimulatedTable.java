@@ -1,0 +1,83 @@
+package dev.kaptan.network.policy;
+
+import dev.kaptan.network.policy.PolicyRule.RulePeer;
+import dev.kaptan.network.policy.PolicyRule.RulePort;
+import dev.kaptan.network.proxy.NftElement;
+import dev.kaptan.network.proxy.NftObject;
+import dev.kaptan.network.proxy.RuleClaim;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Goes through the planned table as the kernel does. */
+record SimulatedTable(Set<NftElement> elements, Map<String, NftObject> structures) {
+
+    static SimulatedTable of(Collection<List<RuleClaim>> claims) {
+        var elements = new HashSet<NftElement>();
+        var structures = new HashMap<String, NftObject>();
+        for (var some : claims) {
+            for (var claim : some) {
+                elements.addAll(claim.elements());
+                claim.structures().forEach(each -> structures.put(each.name(), each));
+            }
+        }
+        return new SimulatedTable(elements, structures);
+    }
+
+    boolean lets(Packet packet) {
+        return !structures.containsKey("policies")
+                || packet.from().equals(packet.to())
+                || (passes(Direction.LEAVING, packet.from(), packet.to(), packet)
+                        && passes(Direction.ARRIVING, packet.to(), packet.from(), packet));
+    }
+
+    private boolean passes(Direction way, String own, String other, Packet packet) {
+        var verdicts =
+                elements.stream()
+                        .filter(each -> each.set().equals(way.map()) && each.key().equals(own))
+                        .map(NftElement::value)
+                        .toList();
+        if (verdicts.isEmpty()) {
+            return true;
+        }
+        if (verdicts.size() > 1) {
+            throw new IllegalStateException(own + " has several places: " + verdicts);
+        }
+        var chain = (PolicyChain) structures.get(verdicts.getFirst().replace("goto ", ""));
+        return chain.allowances().stream()
+                .anyMatch(each ->
+                        each.peers().stream().anyMatch(peer -> isPeer(peer, other))
+                                && (each.ports().isEmpty()
+                                        || each.ports().stream()
+                                                .anyMatch(port -> isPort(port, packet))));
+    }
+
+    private boolean isPeer(RulePeer peer, String address) {
+        return switch (peer) {
+            case RulePeer.AnyPeer() -> true;
+            case RulePeer.PodPeer(var group) -> has(group, address);
+            case RulePeer.IpBlockPeer(var addresses) -> addresses.contains(IntervalSet.number(address));
+        };
+    }
+
+    private boolean isPort(RulePort port, Packet packet) {
+        var protocol = packet.protocol().toLowerCase(java.util.Locale.ROOT);
+        return switch (port) {
+            case RulePort.NumericPorts(var wanted, var numbers) ->
+                    wanted.equals(protocol) && numbers.contains(packet.port());
+            case RulePort.NamedPorts(var group) ->
+                    has(group, packet.to() + " . " + protocol + " . " + packet.port());
+        };
+    }
+
+    private boolean has(PodSet group, String key) {
+        if (!structures.containsKey(group.name())) {
+            throw new IllegalStateException("the set " + group.name() + " is missing");
+        }
+        return elements.contains(NftElement.of(group.name(), key));
+    }
+}

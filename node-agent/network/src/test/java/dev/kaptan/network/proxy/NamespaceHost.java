@@ -1,0 +1,114 @@
+package dev.kaptan.network.proxy;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.invoke.MethodHandle;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * A machine of a test: a network namespace, in which threads of the test make their sockets
+ * (setns(2)). A socket stays in the namespace where it was made.
+ *
+ * <p>Callers are platform threads, and actions start no virtual ones: whoever wakes a virtual
+ * thread may start a carrier, which inherits the namespace and then serves the whole JVM.
+ */
+public final class NamespaceHost implements AutoCloseable {
+
+    private static final int O_RDONLY = 0;
+    private static final int CLONE_NEWNET = 0x40000000;
+
+    private final String name;
+    private final ExecutorService threads;
+
+    public NamespaceHost(String name, int threads) throws IOException, InterruptedException {
+        this.name = name;
+        run("ip", "netns", "add", name);
+        this.threads =
+                Executors.newFixedThreadPool(
+                        threads,
+                        task ->
+                                Thread.ofPlatform()
+                                        .daemon()
+                                        .name(name)
+                                        .unstarted(() -> {
+                                            enter(name);
+                                            task.run();
+                                        }));
+        sh("ip link set lo up");
+    }
+
+    public static boolean canBeMade() throws InterruptedException {
+        try {
+            run("unshare", "--net", "sh", "-c", "ip link set lo up && nft list tables");
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Runs within the namespace. */
+    public <T> T call(Callable<T> action) throws Exception {
+        try {
+            return threads.submit(action).get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        }
+    }
+
+    /** Runs commands of the shell within the namespace, one a line. */
+    public void sh(String script) throws IOException, InterruptedException {
+        run("nsenter", "--net=/run/netns/" + name, "sh", "-ec", script);
+    }
+
+    public static String run(String... command) throws IOException, InterruptedException {
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        var output = new String(process.getInputStream().readAllBytes());
+        if (process.waitFor() != 0) {
+            throw new IOException(List.of(command) + " failed: " + output);
+        }
+        return output;
+    }
+
+    private static void enter(String name) {
+        try (var arena = Arena.ofConfined()) {
+            var path = arena.allocateFrom("/run/netns/" + name);
+            int file = (int) function("open", ADDRESS, JAVA_INT).invokeExact(path, O_RDONLY);
+            int result =
+                    (int) function("setns", JAVA_INT, JAVA_INT).invokeExact(file, CLONE_NEWNET);
+            int ignored = (int) function("close", JAVA_INT).invokeExact(file);
+            if (result != 0) {
+                throw new IllegalStateException("cannot enter " + name);
+            }
+        } catch (Throwable e) {
+            throw new IllegalStateException("cannot enter " + name, e);
+        }
+    }
+
+    private static MethodHandle function(String name, MemoryLayout... arguments) {
+        var linker = Linker.nativeLinker();
+        return linker.downcallHandle(
+                linker.defaultLookup().findOrThrow(name),
+                FunctionDescriptor.of(JAVA_INT, arguments));
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        threads.shutdownNow();
+        run("ip", "netns", "delete", name);
+    }
+}

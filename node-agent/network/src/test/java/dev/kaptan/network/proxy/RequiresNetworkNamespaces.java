@@ -1,0 +1,18 @@
+package dev.kaptan.network.proxy;
+
+import org.junit.jupiter.api.condition.EnabledIf;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Skips a test where this process may not make the networks of a {@link TestNetwork}.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@EnabledIf(
+        value = "dev.kaptan.network.proxy.NamespaceHost#canBeMade",
+        disabledReason = "needs root, ip and nft; tools/install-test-tools installs them")
+public @interface RequiresNetworkNamespaces {}

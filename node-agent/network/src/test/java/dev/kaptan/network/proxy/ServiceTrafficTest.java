@@ -1,0 +1,186 @@
+package dev.kaptan.network.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+
+/** Real packets between network namespaces meet what upstream's proxy answered to them. */
+@RequiresNetworkNamespaces
+class ServiceTrafficTest {
+
+    private static final Set<String> SECTIONS =
+            Set.of(
+                    "endpoints",
+                    "Pod reaches itself",
+                    "no endpoints",
+                    "terminating",
+                    "internal policy",
+                    "external policy",
+                    "both policies",
+                    "source ranges",
+                    "host-network endpoint",
+                    "endpoint does not listen",
+                    "endpoint address without Pod",
+                    "port not in the Service");
+
+    private static final int TRIES = 40;
+
+    private static TestNetwork lab;
+    private static final Map<String, ServiceScenario> SCENARIOS = new HashMap<>();
+
+    @BeforeAll
+    static void setUp() throws Exception {
+        lab = new TestNetwork();
+        var settings =
+                new ProxySettings(
+                        "kaptan",
+                        "10.211.0.0/16",
+                        "10.96.0.0/16",
+                        null,
+                        Set.of("node"),
+                        null,
+                        true);
+        var ports = new ServicePortReader(settings, () -> "");
+        var book = new DesiredRules();
+        for (var row : RecordedTrafficRow.all()) {
+            if (SECTIONS.contains(row.section())) {
+                SCENARIOS.computeIfAbsent(
+                        row.setUp(), setUp -> new ServiceScenario(SCENARIOS.size() + 1, setUp));
+            }
+        }
+        for (var scenario : SCENARIOS.values()) {
+            book.replace(
+                    scenario.service().getMetadata().getName(),
+                    ServiceRules.of(
+                            ports.of(scenario.service(), List.of(scenario.slice()), _ -> {})));
+        }
+        var script = new NftScriptWriter(settings).whole(book.everything(), List.of());
+        lab.node.sh(
+                "for port in 99 11 12; do ip link set veth$port type bridge_slave hairpin on;"
+                        + " done\n"
+                        // Nobody has this address, and nobody shall ask the kernel for it in vain.
+                        + "ip neighbour replace 10.211.0.77 lladdr 02:00:00:00:00:77 dev pods");
+        lab.node.call(() -> {
+            new LocalHostAccess().changeRules(script);
+            return null;
+        });
+    }
+
+    @AfterAll
+    static void tearDown() throws Exception {
+        lab.close();
+    }
+
+    @Test
+    void packetsGoWhereUpstreamsProxySendsThem() throws Exception {
+        var differing = new ConcurrentLinkedQueue<String>();
+        var rows =
+                RecordedTrafficRow.all().stream().filter(row -> SECTIONS.contains(row.section())).toList();
+        assertThat(rows).hasSizeGreaterThan(900);
+        var mixed = new ArrayList<>(rows); // the kernel sends few refusals a second
+        Collections.shuffle(mixed, new Random(1));
+        try (var threads = Executors.newFixedThreadPool(100)) {
+            for (var row : mixed) {
+                threads.submit(() -> {
+                    try {
+                        check(row, differing);
+                    } catch (Exception e) {
+                        differing.add(row + ": " + e);
+                    }
+                });
+            }
+        }
+        assertThat(new TreeSet<>(differing)).isEmpty();
+    }
+
+    private static void check(RecordedTrafficRow row, ConcurrentLinkedQueue<String> differing)
+            throws Exception {
+        var scenario = SCENARIOS.get(row.setUp());
+        var expected = row.expected(own(row.from()));
+        var client = client(row.from());
+        if (expected.contains(EchoClient.TIME_OUT)) {
+            client = client.hopeless();
+        }
+        var seen = new LinkedHashSet<String>();
+        for (int i = 0; i < TRIES && (i < 3 || !seen.containsAll(expected)); i++) {
+            seen.add(
+                    client.ask(
+                            row.protocol(), address(scenario, row.to()), port(scenario, row.to())));
+            if (!expected.containsAll(seen)) {
+                break;
+            }
+        }
+        if (!expected.containsAll(seen)) {
+            differing.add(
+                    "%s, %s, from %s to %s by %s: %s instead of %s"
+                            .formatted(
+                                    row.section(),
+                                    row.setUp(),
+                                    row.from(),
+                                    row.to(),
+                                    row.protocol(),
+                                    seen,
+                                    expected));
+        }
+    }
+
+    private static EchoClient client(String from) {
+        return switch (from) {
+            case "a Pod on the node" -> new EchoClient(lab.pod, null);
+            case "the endpoint Pod p1 itself" -> new EchoClient(lab.p1, null);
+            case "the node itself" -> new EchoClient(lab.node, null);
+            case "outside", "outside (.100)" -> new EchoClient(lab.outside, "192.168.77.100");
+            case "outside (.101)" -> new EchoClient(lab.outside, "192.168.77.101");
+            default -> new EchoClient(lab.remotePod, null);
+        };
+    }
+
+    private static String own(String from) {
+        return switch (from) {
+            case "a Pod on the node" -> "10.211.0.99";
+            case "the endpoint Pod p1 itself" -> "10.211.0.11";
+            case "outside (.101)" -> "192.168.77.101";
+            case "the node itself" -> TestNetwork.NODE;
+            case "outside", "outside (.100)" -> "192.168.77.100";
+            default -> "10.211.1.99";
+        };
+    }
+
+    private static String address(ServiceScenario scenario, String to) {
+        if (to.startsWith("ClusterIP")) {
+            return scenario.clusterAddress();
+        }
+        if (to.startsWith("load-balancer IP")) {
+            return scenario.balancerAddress();
+        }
+        if (to.startsWith("external IP")) {
+            return scenario.externalAddress();
+        }
+        return switch (to) {
+            case "NodePort on 127.0.0.1" -> "127.0.0.1";
+            case "NodePort on the bridge address" -> TestNetwork.BRIDGE;
+            default -> TestNetwork.NODE;
+        };
+    }
+
+    private static int port(ServiceScenario scenario, String to) {
+        if (to.contains("without Service")) {
+            return 32767;
+        }
+        return to.contains("NodePort") ? scenario.nodePort() : to.endsWith("port 81") ? 81 : 80;
+    }
+}

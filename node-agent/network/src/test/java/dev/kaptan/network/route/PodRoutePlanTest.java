@@ -1,0 +1,133 @@
+package dev.kaptan.network.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+class PodRoutePlanTest {
+
+    private static final String PODS = "10.244.0.0/16";
+
+    private static VxlanTunnel tunnel(String machine, String range) {
+        return VxlanTunnel.of("kaptan_01234567", PODS, machine, range, 1500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "AUTO, 192.0.2.1/24, false",
+        "AUTO, 192.0.2.1/30, true",
+        "AUTO, 192.0.2.1/32, true",
+        "ROUTES, 192.0.2.1/24, false",
+        "ROUTES, 192.0.2.1/30, false",
+        "VXLAN, 192.0.2.1/24, true",
+        "VXLAN, 192.0.2.1/30, true"
+    })
+    void aTunnelLeadsWhereTheModeWantsOne(PodNetworkMode mode, String network, boolean tunnelled) {
+        var far = new RemotePodCidrs(Map.of("10.244.1.0/24", "192.0.2.77"));
+        var links =
+                PodRoutePlan.plan(
+                        far,
+                        mode,
+                        new LocalSubnet(network, 1500),
+                        tunnel("192.0.2.1", "10.244.0.0/24"));
+        assertThat(links.tunnelled().contains("192.0.2.77")).isEqualTo(tunnelled);
+        assertThat(links.tunnel() != null).isEqualTo(tunnelled);
+    }
+
+    /** Packets that one side sends by the tunnel find none on the other side else. */
+    @ParameterizedTest
+    @EnumSource
+    void bothEndsChooseTheSame(PodNetworkMode mode) {
+        long seed = System.nanoTime();
+        var random = new SplittableRandom(seed);
+        for (int i = 0; i < 2_000; i++) {
+            int prefix = random.nextInt(8, 33);
+            var one = "10.1.%d.%d".formatted(random.nextInt(4), random.nextInt(256));
+            var other = "10.1.%d.%d".formatted(random.nextInt(4), random.nextInt(256));
+            assertThat(isTunnelled(mode, one, other, prefix))
+                    .as("seed %d: %s and %s of /%d", seed, one, other, prefix)
+                    .isEqualTo(isTunnelled(mode, other, one, prefix));
+        }
+    }
+
+    private static boolean isTunnelled(PodNetworkMode mode, String from, String to, int prefix) {
+        return !PodRoutePlan.plan(
+                        new RemotePodCidrs(Map.of("10.244.1.0/24", to)),
+                        mode,
+                        new LocalSubnet(from + "/" + prefix, 1500),
+                        tunnel(from, "10.244.0.0/24"))
+                .tunnelled()
+                .isEmpty();
+    }
+
+    @Test
+    void aMachineWithoutAnAddressYetTriesRoutes() {
+        var far = new RemotePodCidrs(Map.of("10.244.1.0/24", "192.0.2.77"));
+        assertThat(PodRoutePlan.plan(far, PodNetworkMode.AUTO, null, null).tunnelled()).isEmpty();
+    }
+
+    /** It would answer to them, or nobody would. */
+    @Test
+    void theMachinesOwnAddressInTheTunnelIsThatOfNoPod() {
+        var sources = new HashMap<String, String>();
+        for (int i = 0; i < 256; i++) {
+            var range = "10.244.%d.0/24".formatted(i);
+            var source = tunnel("192.0.2.1", range).source();
+            assertThat(source).startsWith("10.244.%d.".formatted(i)).matches(".*\\.(0|255)");
+            assertThat(source).isNotIn("10.244.0.0", "10.244.255.255");
+            sources.put(source, range);
+        }
+        assertThat(sources).hasSize(256);
+    }
+
+    @Test
+    void hardwareAddressesFollowFromThoseOfMachines() {
+        assertThat(VxlanTunnel.hardwareAddress("192.0.2.1")).isEqualTo("ae:4b:c0:00:02:01");
+        assertThat(VxlanTunnel.hardwareAddress("198.51.100.254")).isEqualTo("ae:4b:c6:33:64:fe");
+    }
+
+    @Test
+    void clustersWithOtherPodsHaveOtherNumbers() {
+        assertThat(tunnel("192.0.2.1", "10.244.0.0/24").network()).isEqualTo(0x0af400);
+        assertThat(VxlanTunnel.of("t", "10.245.0.0/16", "192.0.2.1", "10.245.0.0/24", 1500).network())
+                .isEqualTo(0x0af500);
+    }
+
+    @Test
+    void namesOfDevicesAreNoLongerThanTheKernelTakes() {
+        assertThat(VxlanTunnel.device("kaptan_01234567")).isEqualTo("kaptan_01234567");
+        assertThat(VxlanTunnel.device("a_table_with_a_long_name")).hasSize(15);
+    }
+
+    @Test
+    void routesWithinTheRangeOfPodsAreFoundWhoeverMadeThem() {
+        var table =
+                """
+                Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT
+                lan\t00000000\tFE0200C0\t0003\t0\t0\t0\t00000000\t0\t0\t0
+                pods\t0000F40A\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0
+                lan\t0001F40A\t020200C0\t0003\t0\t0\t0\t00FFFFFF\t0\t0\t0
+                lan\t000200C0\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0
+                """;
+        assertThat(ExistingPodRoutes.parse(table.lines().toList(), PODS))
+                .isEqualTo(Set.of("10.244.1.0/24"));
+        assertThat(ExistingPodRoutes.parse(List.of(), PODS)).isEmpty();
+    }
+
+    @Test
+    void anUnknownModeIsAnsweredWithThoseThatThereAre() {
+        assertThat(PodNetworkMode.parse("vxlan")).isEqualTo(PodNetworkMode.VXLAN);
+        assertThatThrownBy(() -> PodNetworkMode.parse("VXLAN"))
+                .hasMessage("the Pod network is one of auto, routes, vxlan, not VXLAN");
+    }
+}

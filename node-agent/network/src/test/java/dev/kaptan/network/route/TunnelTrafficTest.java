@@ -1,0 +1,262 @@
+package dev.kaptan.network.route;
+
+import dev.kaptan.network.proxy.EchoClient;
+import dev.kaptan.network.proxy.EchoServer;
+import dev.kaptan.network.proxy.LocalHostAccess;
+import dev.kaptan.network.proxy.NamespaceHost;
+import dev.kaptan.network.proxy.RequiresNetworkNamespaces;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+
+/** Real packets between the Pods of two machines that have a router between them. */
+@RequiresNetworkNamespaces
+class TunnelTrafficTest {
+
+    private static final String PODS = "10.211.0.0/16";
+    private static final String TABLE = "kaptan_test";
+    private static final int PORT = 8080;
+
+    private final String prefix = "kaptan" + ProcessHandle.current().pid();
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private NamespaceHost router;
+    private PodHost first;
+    private PodHost second;
+
+    /** A machine with one Pod, whose engine masquerades what leaves it. */
+    private final class PodHost {
+        final NamespaceHost host;
+        final NamespaceHost pod;
+        final String range;
+        String address;
+        HostRouteProgrammer links = new HostRouteProgrammer(new LocalHostAccess(), TABLE, PODS);
+
+        PodHost(String name, int number, String network) throws Exception {
+            host = host(name);
+            pod = host(name + "p");
+            range = "10.211.%d.0/24".formatted(number);
+            address = network + ".1";
+            router.sh(
+                    """
+                    ip link add %1$s type veth peer name lan netns %2$s
+                    ip address add %3$s.254/24 dev %1$s
+                    ip link set %1$s up
+                    """
+                            .formatted(name, host.name(), network));
+            host.sh(
+                    """
+                    sysctl -qw net.ipv4.ip_forward=1
+                    ip address add %1$s.1/24 dev lan
+                    ip link set lan up
+                    ip route add default via %1$s.254
+                    ip link add pods type bridge
+                    ip address add 10.211.0.1/16 dev pods
+                    ip link set pods up
+                    sysctl -qw net.ipv4.conf.pods.proxy_arp=1 net.ipv4.neigh.pods.proxy_delay=1
+                    ip link add pod type veth peer name eth0 netns %2$s
+                    ip link set pod master pods up
+                    nft add table ip engine
+                    nft 'add chain ip engine out { type nat hook postrouting priority srcnat; }'
+                    nft add rule ip engine out ip saddr 10.211.0.0/16 oifname != pods masquerade
+                    """
+                            .formatted(network, pod.name()));
+            pod.sh(
+                    """
+                    ip address add 10.211.%d.11/16 dev eth0
+                    ip link set eth0 up
+                    ip route add default via 10.211.0.1
+                    """
+                            .formatted(number));
+            open.push(EchoServer.on(pod, name, PORT));
+        }
+
+        String podAddress() {
+            return range.replace(".0/24", ".11");
+        }
+
+        Map<String, String> follow(PodNetworkMode mode, PodHost other) throws Exception {
+            return host.call(() -> {
+                var network = LocalSubnet.of(address);
+                return links.follow(
+                        PodRoutePlan.plan(
+                                new RemotePodCidrs(Map.of(other.range, other.address)),
+                                mode,
+                                network,
+                                VxlanTunnel.of(TABLE, PODS, address, range, network.mtu())));
+            });
+        }
+
+        boolean hasTunnel() throws Exception {
+            return host.call(() -> NetworkInterface.getByName(TABLE) != null);
+        }
+    }
+
+    private NamespaceHost host(String name) throws Exception {
+        var host = new NamespaceHost(prefix + name, 4);
+        open.push(host);
+        return host;
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        router = host("router");
+        router.sh("sysctl -qw net.ipv4.ip_forward=1");
+        first = new PodHost("one", 0, "192.0.2");
+        second = new PodHost("two", 1, "198.51.100");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        while (!open.isEmpty()) {
+            open.pop().close();
+        }
+    }
+
+    private void followEachOther(PodNetworkMode mode) throws Exception {
+        assertThat(first.follow(mode, second)).isEmpty();
+        assertThat(second.follow(mode, first)).isEmpty();
+    }
+
+    private static String ask(NamespaceHost from, PodHost to) throws Exception {
+        return new EchoClient(from, null).ask("tcp", to.podAddress(), PORT);
+    }
+
+    @Test
+    void podsAndMachinesAreSeenByAddressesThatAnswersFind() throws Exception {
+        followEachOther(PodNetworkMode.AUTO);
+        assertThat(ask(first.pod, second)).isEqualTo("two 10.211.0.11");
+        assertThat(ask(second.pod, first)).isEqualTo("one 10.211.1.11");
+        assertThat(ask(first.host, second)).isEqualTo("two 10.211.0.255");
+        assertThat(new EchoClient(first.pod, null).ask("udp", second.podAddress(), PORT))
+                .isEqualTo("two 10.211.0.11");
+    }
+
+    /** The tunnel takes 50 bytes less than what Pods believe. */
+    @Test
+    void whatFillsPacketsArrives() throws Exception {
+        followEachOther(PodNetworkMode.AUTO);
+        int size = 3_000_000;
+        try (var server = second.pod.call(() -> new ServerSocket(PORT + 1))) {
+            Thread.ofPlatform()
+                    .daemon()
+                    .start(() -> {
+                        try (var client = server.accept()) {
+                            client.getOutputStream().write(new byte[size]);
+                        } catch (java.io.IOException e) {
+                            // the reader finds less than it expects
+                        }
+                    });
+            int read =
+                    first.pod.call(() -> {
+                        try (var socket = new Socket()) {
+                            socket.connect(
+                                    new InetSocketAddress(second.podAddress(), PORT + 1), 30_000);
+                            socket.setSoTimeout(30_000);
+                            return socket.getInputStream().readAllBytes().length;
+                        }
+                    });
+            assertThat(read).isEqualTo(size);
+        }
+    }
+
+    @Test
+    void aModeHoldsFromTheNextRoundOn() throws Exception {
+        assertThat(first.follow(PodNetworkMode.ROUTES, second)).containsKey(second.address);
+        assertThat(first.hasTunnel()).isFalse();
+        for (int i = 0; i < 2; i++) {
+            followEachOther(PodNetworkMode.VXLAN);
+            assertThat(ask(first.pod, second)).isEqualTo("two 10.211.0.11");
+            assertThat(first.follow(PodNetworkMode.ROUTES, second)).containsKey(second.address);
+            assertThat(first.hasTunnel()).isFalse();
+        }
+    }
+
+    @Test
+    void aMachineMovesToAnotherAddress() throws Exception {
+        followEachOther(PodNetworkMode.AUTO);
+        second.host.sh(
+                """
+                ip address delete 198.51.100.1/24 dev lan
+                ip address add 198.51.100.9/24 dev lan
+                ip route replace default via 198.51.100.254
+                """);
+        second.address = "198.51.100.9";
+        followEachOther(PodNetworkMode.AUTO);
+        assertThat(ask(first.pod, second)).isEqualTo("two 10.211.0.11");
+        assertThat(ask(second.host, first)).isEqualTo("one 10.211.1.255");
+    }
+
+    @Test
+    void theNextAgentRemovesWhatLeadsToMachinesThatHaveGone() throws Exception {
+        followEachOther(PodNetworkMode.AUTO);
+        first.links = new HostRouteProgrammer(new LocalHostAccess(), TABLE, PODS);
+        followEachOther(PodNetworkMode.AUTO);
+        assertThat(ask(first.pod, second)).isEqualTo("two 10.211.0.11");
+
+        first.links = new HostRouteProgrammer(new LocalHostAccess(), TABLE, PODS);
+        first.host.call(() -> first.links.follow(PodRoutePlan.NONE));
+        assertThat(first.hasTunnel()).isFalse();
+        assertThat(first.host.call(() -> ExistingPodRoutes.within(PODS))).isEmpty();
+    }
+
+    /** Whoever can send to the port is not yet a part of the cluster. */
+    @Test
+    void aStrangerReachesNoPodByTheTunnel() throws Exception {
+        followEachOther(PodNetworkMode.AUTO);
+        var pretended = VxlanTunnel.of("stranger", PODS, "198.51.100.254", "10.211.7.0/24", 1500);
+        router.call(() -> {
+            var host = new LocalHostAccess();
+            assertThat(host.run(pretended.create())).isTrue();
+            assertThat(host.run(pretended.address())).isTrue();
+            assertThat(host.run(pretended.open())).isTrue();
+            for (var command : pretended.entries(second.address)) {
+                assertThat(host.run(command)).isTrue();
+            }
+            return null;
+        });
+        router.sh(
+                "ip route add %s %s"
+                        .formatted(second.range, String.join(" ", pretended.way(second.address))));
+        try (var socket = second.pod.call(() -> new DatagramSocket(PORT + 2))) {
+            assertThat(arrives(socket)).isFalse();
+            second.host.sh("nft flush chain ip " + TABLE + "_machines input");
+            boolean arrived = false;
+            for (int i = 0; i < 30 && !arrived; i++) {
+                arrived = arrives(socket);
+            }
+            assertThat(arrived).as("without the rule").isTrue();
+        }
+    }
+
+    private boolean arrives(DatagramSocket socket) throws Exception {
+        router.call(() -> {
+            try (var own = new DatagramSocket()) {
+                var target = InetAddress.getByName(second.podAddress());
+                own.send(new DatagramPacket(new byte[1], 1, target, PORT + 2));
+            }
+            return null;
+        });
+        socket.setSoTimeout(1_000);
+        try {
+            socket.receive(new DatagramPacket(new byte[10], 10));
+            return true;
+        } catch (SocketTimeoutException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.kaptan.runtime.adapter;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+
+/**
+ * A program that was run to its end; an interrupt ends it.
+ *
+ * @param lines of standard output and error as they came
+ */
+public record ProcessResult(int exitCode, List<String> lines) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessResult.class);
+
+    private static final int NOT_FOUND = 127;
+
+    public ProcessResult {
+        lines = List.copyOf(lines);
+    }
+
+    public static ProcessResult of(String... command) {
+        return of(Map.of(), line -> {}, List.of(command));
+    }
+
+    /** A program that does not exist ends with 127, as in a shell. */
+    public static ProcessResult of(
+            Map<String, String> environment, Consumer<String> onLine, List<String> command) {
+        return of(environment, new byte[0], onLine, command);
+    }
+
+    /**
+     * @param input the program's standard input
+     */
+    public static ProcessResult of(
+            Map<String, String> environment,
+            byte[] input,
+            Consumer<String> onLine,
+            List<String> command) {
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("LC_ALL", "C");
+        builder.environment().putAll(environment);
+        Process process;
+        try {
+            process = builder.start();
+        } catch (IOException e) {
+            return new ProcessResult(NOT_FOUND, List.of(String.valueOf(e.getMessage())));
+        }
+        var reading = new FutureTask<>(() -> read(process, onLine));
+        Thread.ofVirtual().name("program-output").start(reading);
+        try {
+            feed(process, input);
+            var lines = reading.get();
+            return new ProcessResult(process.waitFor(), lines);
+        } catch (ExecutionException e) {
+            return new ProcessResult(1, List.of(String.valueOf(e.getMessage())));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new ProcessResult(1, List.of("interrupted"));
+        } finally {
+            process.destroy();
+        }
+    }
+
+    /** In a thread of its own: no interrupt ends a read from a pipe. */
+    private static List<String> read(Process process, Consumer<String> onLine) throws IOException {
+        try (var reader = process.inputReader(StandardCharsets.UTF_8)) {
+            var lines = new ArrayList<String>();
+            for (var line = reader.readLine(); line != null; line = reader.readLine()) {
+                lines.add(line);
+                onLine.accept(line);
+            }
+            return lines;
+        }
+    }
+
+    /** A program that ends before it has read everything says itself why. */
+    private static void feed(Process process, byte[] input) {
+        try (var stdin = process.getOutputStream()) {
+            stdin.write(input);
+        } catch (IOException e) {
+            LOG.debug("A program did not read all of its input", e);
+        }
+    }
+
+    public boolean succeeded() {
+        return exitCode == 0;
+    }
+
+    /** The line that says what went wrong: apt's first error, else the last one. */
+    public String reason() {
+        return lines.stream()
+                .filter(line -> line.startsWith("E: "))
+                .map(line -> line.substring("E: ".length()).strip())
+                .findFirst()
+                .orElse(lines.isEmpty() ? "exit code " + exitCode : lines.getLast());
+    }
+}

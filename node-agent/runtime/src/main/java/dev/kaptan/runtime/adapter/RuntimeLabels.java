@@ -1,0 +1,147 @@
+package dev.kaptan.runtime.adapter;
+
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.PodIdentity;
+import dev.kaptan.runtime.SandboxSpec;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** What a node's sandboxes and containers are known by; the upstream names are the kubelet's. */
+public final class RuntimeLabels {
+
+    public static final String NODE = "dev.kaptan.node";
+
+    /** Tells sandboxes from containers in engines that have one list for both: dockershim's. */
+    public static final String TYPE = "io.kubernetes.docker.type";
+
+    /** A sandbox's address, where the adapter gives it. */
+    public static final String ADDRESS = "dev.kaptan.address";
+
+    private static final String POD_NAMESPACE = "io.kubernetes.pod.namespace";
+    private static final String POD_NAME = "io.kubernetes.pod.name";
+    private static final String POD_UID = "io.kubernetes.pod.uid";
+    private static final String CONTAINER_NAME = "io.kubernetes.container.name";
+    private static final String SANDBOX_ID = "io.kubernetes.sandbox.id";
+    private static final String ATTEMPT = "dev.kaptan.attempt";
+    private static final String PID_MODE = "dev.kaptan.pid-mode";
+    private static final String IMAGE = "dev.kaptan.image";
+    private static final String RUNTIME = "dev.kaptan.runtime-handler";
+
+    private static final Set<String> OWN =
+            Set.of(
+                    NODE,
+                    TYPE,
+                    POD_NAMESPACE,
+                    POD_NAME,
+                    POD_UID,
+                    CONTAINER_NAME,
+                    SANDBOX_ID,
+                    ATTEMPT,
+                    ADDRESS,
+                    PID_MODE,
+                    IMAGE,
+                    RUNTIME);
+
+    /** The process namespace that the containers of a sandbox share. */
+    public enum PidMode {
+        CONTAINER,
+        POD,
+        HOST
+    }
+
+    private final Map<String, String> labels;
+
+    public RuntimeLabels(Map<String, String> labels) {
+        this.labels = labels;
+    }
+
+    /** Those of a sandbox; the map is the caller's, as that of the other method. */
+    public static Map<String, String> of(String node, SandboxSpec spec) {
+        var labels = identity(node, spec.pod(), spec.attempt(), spec.labels());
+        labels.put(CONTAINER_NAME, "POD");
+        labels.put(PID_MODE, pidMode(spec).name());
+        if (spec.runtimeHandler() != null) {
+            labels.put(RUNTIME, spec.runtimeHandler());
+        }
+        return labels;
+    }
+
+    /** Those of a container. */
+    public static Map<String, String> of(String node, String sandboxId, ContainerSpec spec) {
+        var labels = identity(node, spec.pod(), spec.attempt(), spec.labels());
+        labels.put(CONTAINER_NAME, spec.name());
+        labels.put(SANDBOX_ID, sandboxId);
+        labels.put(IMAGE, spec.imageReference());
+        return labels;
+    }
+
+    private static Map<String, String> identity(
+            String node, PodIdentity pod, int attempt, Map<String, String> others) {
+        var labels = new HashMap<>(others);
+        labels.put(NODE, node);
+        labels.put(POD_NAMESPACE, pod.namespace());
+        labels.put(POD_NAME, pod.name());
+        labels.put(POD_UID, pod.uid());
+        labels.put(ATTEMPT, Integer.toString(attempt));
+        return labels;
+    }
+
+    private static PidMode pidMode(SandboxSpec spec) {
+        if (spec.hostPid()) {
+            return PidMode.HOST;
+        }
+        return spec.shareProcessNamespace() ? PidMode.POD : PidMode.CONTAINER;
+    }
+
+    public PodIdentity pod() {
+        return new PodIdentity(get(POD_NAMESPACE), get(POD_NAME), get(POD_UID));
+    }
+
+    public String containerName() {
+        return get(CONTAINER_NAME);
+    }
+
+    public String sandboxId() {
+        return get(SANDBOX_ID);
+    }
+
+    public int attempt() {
+        return Integer.parseInt(get(ATTEMPT));
+    }
+
+    public String image() {
+        return get(IMAGE);
+    }
+
+    public @Nullable String address() {
+        return labels.get(ADDRESS);
+    }
+
+    public PidMode pidMode() {
+        return PidMode.valueOf(get(PID_MODE));
+    }
+
+    /** What a sandbox's containers are run by; null for the engine's default. */
+    public @Nullable String runtimeHandler() {
+        return labels.get(RUNTIME);
+    }
+
+    /** Without those that adapters add. */
+    public Map<String, String> others() {
+        var others = new HashMap<>(labels);
+        others.keySet().removeAll(OWN);
+        return others;
+    }
+
+    private String get(String key) {
+        String value = labels.get(key);
+        if (value == null) {
+            throw new IllegalStateException("a container of this node lacks the label " + key);
+        }
+        return value;
+    }
+}

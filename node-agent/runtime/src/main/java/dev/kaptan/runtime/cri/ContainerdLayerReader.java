@@ -1,0 +1,120 @@
+package dev.kaptan.runtime.cri;
+
+import dev.kaptan.cri.api.ContainerdContent.ReadContentResponse;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.LayerReader;
+import dev.kaptan.runtime.adapter.LayerStreams;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.file.Path;
+import java.util.Enumeration;
+import java.util.Iterator;
+
+/**
+ * Reads the layers of an image as containerd fetched them: the CRI itself shows no files of images.
+ */
+final class ContainerdLayerReader {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Real ones have a tenth of it; as a tree in memory it takes up to thirty times as much. */
+    private static final int LONGEST_MANIFEST = 1 << 20;
+
+    /** An index may hold others, but no image needs many. */
+    private static final int DEEPEST = 3;
+
+    private final CriClient engine;
+
+    ContainerdLayerReader(CriClient engine) {
+        this.engine = engine;
+    }
+
+    /**
+     * @param work not used: containerd gives layers in any order
+     */
+    void read(String imageId, Path work, LayerReader reader) throws IOException {
+        String target = engine.containerdImage(imageId);
+        try {
+            readAll(target, imageId, reader);
+        } catch (StatusRuntimeException e) {
+            throw ContainerRuntimeException.of(
+                    Kind.OTHER, "containerd does not give all of the image: " + e.getMessage(), e);
+        }
+    }
+
+    private void readAll(@Nullable String target, String imageId, LayerReader reader)
+            throws IOException {
+        JsonNode manifest = target == null ? null : manifest(target, imageId, DEEPEST);
+        if (manifest == null) {
+            throw ContainerRuntimeException.of(Kind.IMAGE_NOT_FOUND, "No such image: " + imageId);
+        }
+        for (JsonNode layer : manifest.path("layers")) {
+            read(
+                    layer.path("digest").asText(),
+                    content -> reader.read(LayerStreams.plain(content)));
+        }
+    }
+
+    /** The manifest of the image with that configuration: an index has one for each platform. */
+    private @Nullable JsonNode manifest(String digest, String imageId, int depth)
+            throws IOException {
+        var found = new JsonNode[1];
+        try {
+            read(digest, content -> found[0] = JSON.readTree(content.readNBytes(LONGEST_MANIFEST)));
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
+                return null; // of another platform
+            }
+            throw e;
+        }
+        if (found[0].path("config").path("digest").asText().equals(imageId)) {
+            return found[0];
+        }
+        for (JsonNode each : found[0].path("manifests")) {
+            var manifest =
+                    depth == 0 ? null : manifest(each.path("digest").asText(), imageId, depth - 1);
+            if (manifest != null) {
+                return manifest;
+            }
+        }
+        return null;
+    }
+
+    /** A reader that stops early ends the transfer. */
+    private void read(String digest, LayerReader reader) throws IOException {
+        try (var transfer = Context.current().withCancellation()) {
+            Context before = transfer.attach();
+            try (var content = stream(engine.containerdContent(digest))) {
+                reader.read(content);
+            } finally {
+                transfer.detach(before);
+            }
+        }
+    }
+
+    private static InputStream stream(Iterator<ReadContentResponse> parts) {
+        return new SequenceInputStream(
+                new Enumeration<InputStream>() {
+                    @Override
+                    public boolean hasMoreElements() {
+                        return parts.hasNext();
+                    }
+
+                    @Override
+                    public InputStream nextElement() {
+                        return parts.next().getData().newInput();
+                    }
+                });
+    }
+}

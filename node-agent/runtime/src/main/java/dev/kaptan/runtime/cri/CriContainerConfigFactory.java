@@ -1,0 +1,174 @@
+package dev.kaptan.runtime.cri;
+
+import dev.kaptan.cri.api.Cri.CDIDevice;
+import dev.kaptan.cri.api.Cri.ContainerConfig;
+import dev.kaptan.cri.api.Cri.ContainerMetadata;
+import dev.kaptan.cri.api.Cri.ContainerStatus;
+import dev.kaptan.cri.api.Cri.ImageSpec;
+import dev.kaptan.cri.api.Cri.KeyValue;
+import dev.kaptan.cri.api.Cri.LinuxContainerConfig;
+import dev.kaptan.cri.api.Cri.LinuxContainerResources;
+import dev.kaptan.cri.api.Cri.MountPropagation;
+import dev.kaptan.cri.api.Cri.NamespaceMode;
+import dev.kaptan.cri.api.Cri.NamespaceOption;
+import dev.kaptan.cri.api.Cri.PodSandboxConfig;
+import dev.kaptan.cri.api.Cri.Signal;
+import dev.kaptan.runtime.ContainerResources;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.Device;
+import dev.kaptan.runtime.Mount;
+import dev.kaptan.runtime.adapter.HostDevices;
+import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.cri.log.LogFiles;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Writes a container's specification in the CRI's terms. */
+final class CriContainerConfigFactory {
+
+    /** Says later why such a container cannot be started. */
+    private static final String PRIVILEGED = "dev.kaptan.privileged";
+
+    private final String node;
+
+    CriContainerConfigFactory(String node) {
+        this.node = node;
+    }
+
+    /**
+     * @param profile file of the seccomp profile, if it is one of the user's
+     */
+    ContainerConfig config(
+            String sandboxId,
+            PodSandboxConfig sandbox,
+            ContainerSpec spec,
+            @Nullable Path profile) {
+        var namespaces =
+                namespaces(
+                        sandbox.getLinux().getSecurityContext().getNamespaceOptions(),
+                        spec.processesOf());
+        var config =
+                ContainerConfig.newBuilder()
+                        .setMetadata(
+                                ContainerMetadata.newBuilder()
+                                        .setName(spec.name())
+                                        .setAttempt(spec.attempt()))
+                        .setImage(ImageSpec.newBuilder().setImage(spec.imageId()))
+                        .putAllLabels(RuntimeLabels.of(node, sandboxId, spec))
+                        .putAnnotations(PRIVILEGED, Boolean.toString(spec.security().privileged()))
+                        .setLogPath(LogFiles.path(spec.name(), spec.attempt()))
+                        .setStdin(spec.stdin())
+                        .setStdinOnce(spec.stdinOnce())
+                        .setTty(spec.tty())
+                        .setLinux(
+                                LinuxContainerConfig.newBuilder()
+                                        .setResources(
+                                                resources(spec.resources()).toBuilder()
+                                                        .addAllHugepageLimits(
+                                                                HugePageLimits.of(
+                                                                        spec.resources()
+                                                                                .hugePageBytes())))
+                                        .setSecurityContext(
+                                                CriSecurityContextFactory.of(
+                                                        spec.security(), namespaces, profile)));
+        program(config, spec);
+        if (spec.stopSignal() != null) {
+            config.setStopSignal(signal(spec.stopSignal()));
+        }
+        spec.mounts().forEach(mount -> config.addMounts(mount(mount)));
+        spec.devices().forEach(device -> add(config, device));
+        return config.build();
+    }
+
+    private static NamespaceOption namespaces(
+            NamespaceOption ofSandbox, @Nullable String processesOf) {
+        return processesOf == null || ofSandbox.getPid() != NamespaceMode.CONTAINER
+                ? ofSandbox
+                : ofSandbox.toBuilder()
+                        .setPid(NamespaceMode.TARGET)
+                        .setTargetId(processesOf)
+                        .build();
+    }
+
+    static boolean isPrivileged(ContainerStatus container) {
+        return Boolean.parseBoolean(container.getAnnotationsOrDefault(PRIVILEGED, ""));
+    }
+
+    /** From the name that Pods use, such as {@code SIGUSR1} and {@code SIGRTMIN+3} (KEP-4960). */
+    static Signal signal(String name) {
+        try {
+            return Signal.valueOf(name.replace("+", "PLUS").replace("-", "MINUS"));
+        } catch (IllegalArgumentException e) {
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.CREATE, "there is no stop signal " + name, e);
+        }
+    }
+
+    private static void program(ContainerConfig.Builder config, ContainerSpec spec) {
+        if (spec.command() != null) {
+            config.addAllCommand(spec.command());
+        }
+        if (spec.args() != null) {
+            config.addAllArgs(spec.args());
+        }
+        if (spec.workingDir() != null) {
+            config.setWorkingDir(spec.workingDir());
+        }
+        spec.env()
+                .forEach(variable ->
+                        config.addEnvs(
+                                KeyValue.newBuilder()
+                                        .setKey(variable.name())
+                                        .setValue(variable.value())));
+    }
+
+    /** Memory and swap together may not exceed the limit: no swap. */
+    static LinuxContainerResources resources(ContainerResources resources) {
+        return LinuxContainerResources.newBuilder()
+                .setCpuShares(resources.cpuShares())
+                .setCpuQuota(resources.cpuQuotaMicros())
+                .setCpuPeriod(resources.cpuPeriodMicros())
+                .setMemoryLimitInBytes(resources.memoryLimitBytes())
+                .setMemorySwapLimitInBytes(resources.memoryLimitBytes())
+                .setOomScoreAdj(resources.oomScoreAdjust())
+                .build();
+    }
+
+    private static void add(ContainerConfig.Builder config, Device device) {
+        switch (device) {
+            case Device.DeviceNode(var host, var container, var permissions) ->
+                    config.addDevices(
+                            dev.kaptan.cri.api.Cri.Device.newBuilder()
+                                    .setHostPath(HostDevices.require(host))
+                                    .setContainerPath(container)
+                                    .setPermissions(permissions));
+            case Device.CdiDevice(var name) -> config.addCDIDevices(CDIDevice.newBuilder().setName(name));
+        }
+    }
+
+    /** containerd makes a directory where the host's path is missing. */
+    private static dev.kaptan.cri.api.Cri.Mount mount(Mount mount) {
+        if (!Files.exists(Path.of(mount.hostPath()))) {
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.CREATE,
+                    "mount source path does not exist: " + mount.hostPath());
+        }
+        return dev.kaptan.cri.api.Cri.Mount.newBuilder()
+                .setHostPath(mount.hostPath())
+                .setContainerPath(mount.containerPath())
+                .setReadonly(mount.readOnly())
+                .setRecursiveReadOnly(mount.recursiveReadOnly())
+                .setPropagation(
+                        switch (mount.propagation()) {
+                            case NONE -> MountPropagation.PROPAGATION_PRIVATE;
+                            case HOST_TO_CONTAINER ->
+                                    MountPropagation.PROPAGATION_HOST_TO_CONTAINER;
+                            case BIDIRECTIONAL -> MountPropagation.PROPAGATION_BIDIRECTIONAL;
+                        })
+                .build();
+    }
+}

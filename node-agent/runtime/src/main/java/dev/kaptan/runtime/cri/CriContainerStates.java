@@ -1,0 +1,51 @@
+package dev.kaptan.runtime.cri;
+
+import dev.kaptan.cri.api.Cri.ContainerStatus;
+import dev.kaptan.runtime.ContainerState;
+import dev.kaptan.runtime.ContainerState.ExitCause;
+
+import java.time.Instant;
+
+/** Reads the engine's idea of a container's state. */
+final class CriContainerStates {
+
+    /** The kubelet's exit code for a container that vanished unobserved. */
+    private static final int UNKNOWN = 137;
+
+    private CriContainerStates() {}
+
+    static ContainerState of(ContainerStatus status) {
+        return switch (status.getState()) {
+            case CONTAINER_CREATED -> new ContainerState.Created();
+            case CONTAINER_RUNNING ->
+                    new ContainerState.Running(CriTimestamps.instant(status.getStartedAt()));
+            case CONTAINER_EXITED -> exited(status);
+            case CONTAINER_UNKNOWN, UNRECOGNIZED -> lost(status);
+        };
+    }
+
+    private static ContainerState exited(ContainerStatus status) {
+        Instant finished = CriTimestamps.instant(status.getFinishedAt());
+        if (status.getStartedAt() == 0) {
+            return new ContainerState.Exited(
+                    finished,
+                    finished,
+                    status.getExitCode(),
+                    ExitCause.START_FAILED,
+                    status.getMessage());
+        }
+        Instant started = CriTimestamps.instant(status.getStartedAt());
+        return new ContainerState.Exited(
+                started.isBefore(finished) ? started : finished,
+                finished,
+                status.getExitCode(),
+                status.getReason().equals("OOMKilled") ? ExitCause.OUT_OF_MEMORY : ExitCause.ENDED,
+                status.getMessage());
+    }
+
+    private static ContainerState lost(ContainerStatus status) {
+        Instant created = CriTimestamps.instant(status.getCreatedAt());
+        return new ContainerState.Exited(
+                created, created, UNKNOWN, ExitCause.ENDED, "the engine lost track of the container");
+    }
+}

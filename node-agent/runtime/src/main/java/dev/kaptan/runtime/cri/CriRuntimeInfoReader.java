@@ -1,0 +1,97 @@
+package dev.kaptan.runtime.cri;
+
+import dev.kaptan.cri.api.Cri.VersionResponse;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.RuntimeFeature;
+import dev.kaptan.runtime.RuntimeInfo;
+import dev.kaptan.runtime.adapter.GoArchitectures;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** The engine's version, and the host as the kernel shows it: the CRI tells nothing of it. */
+final class CriRuntimeInfoReader {
+
+    private final CriClient engine;
+    private final CriRuntimeHandlers handlers;
+
+    CriRuntimeInfoReader(CriClient engine, CriRuntimeHandlers handlers) {
+        this.engine = engine;
+        this.handlers = handlers;
+    }
+
+    RuntimeInfo read() {
+        VersionResponse version = engine.ping();
+        return new RuntimeInfo(
+                version.getRuntimeName(),
+                version.getRuntimeVersion(),
+                version.getRuntimeApiVersion(),
+                value("/etc/os-release", "PRETTY_NAME=").replace("\"", ""),
+                text("/proc/sys/kernel/osrelease").strip(),
+                "linux",
+                GoArchitectures.architecture(System.getProperty("os.arch")),
+                cpus(text("/sys/devices/system/cpu/online").strip()),
+                Long.parseLong(value("/proc/meminfo", "MemTotal:").replace("kB", "").strip())
+                        * 1024,
+                abilities(version.getRuntimeName(), version.getRuntimeVersion()),
+                handlers.list());
+    }
+
+    /**
+     * containerd applies CDI specifications by itself since 2.0, and CRI-O since 1.28; earlier ones
+     * have to be asked for it, or drop the field.
+     */
+    static Set<RuntimeFeature> abilities(String engine, String version) {
+        var numbers = version.replaceFirst("^v", "").split("[^0-9]+", -1);
+        boolean knowsCdi =
+                switch (engine) {
+                    case "containerd" -> number(numbers, 0) >= 2;
+                    case "cri-o" ->
+                            number(numbers, 0) > 1
+                                    || number(numbers, 0) == 1 && number(numbers, 1) >= 28;
+                    default -> false;
+                };
+        return knowsCdi
+                ? EnumSet.allOf(RuntimeFeature.class)
+                : EnumSet.complementOf(EnumSet.of(RuntimeFeature.CDI));
+    }
+
+    private static int number(String[] numbers, int index) {
+        return index < numbers.length && numbers[index].matches("[0-9]{1,9}")
+                ? Integer.parseInt(numbers[index])
+                : 0;
+    }
+
+    /** What stands behind a key at the beginning of a line. */
+    private static String value(String file, String key) {
+        return text(file)
+                .lines()
+                .filter(line -> line.startsWith(key))
+                .map(line -> line.substring(key.length()))
+                .findFirst()
+                .orElse("unknown");
+    }
+
+    /** Counts a list of ranges, for example {@code 0-3,6}. */
+    static int cpus(String online) {
+        int count = 0;
+        for (String range : online.split(",", -1)) {
+            String[] ends = range.split("-", 2);
+            count += Integer.parseInt(ends[ends.length - 1]) - Integer.parseInt(ends[0]) + 1;
+        }
+        return count;
+    }
+
+    private static String text(String file) {
+        try {
+            return Files.readString(Path.of(file));
+        } catch (IOException e) {
+            throw ContainerRuntimeException.of(
+                    Kind.OTHER, "the host does not tell %s: %s".formatted(file, e.getMessage()), e);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.kaptan.runtime.cri;
+
+import dev.kaptan.cri.api.Cri.LinuxPodSandboxConfig;
+import dev.kaptan.cri.api.Cri.LinuxSandboxSecurityContext;
+import dev.kaptan.cri.api.Cri.NamespaceMode;
+import dev.kaptan.cri.api.Cri.NamespaceOption;
+import dev.kaptan.cri.api.Cri.PodSandbox;
+import dev.kaptan.cri.api.Cri.PodSandboxConfig;
+import dev.kaptan.cri.api.Cri.PodSandboxMetadata;
+import dev.kaptan.cri.api.Cri.PodSandboxStatus;
+import dev.kaptan.cri.api.Cri.Protocol;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.PortMapping;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.cri.log.LogFiles;
+import com.google.protobuf.InvalidProtocolBufferException;
+
+
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+
+/** Writes a sandbox's specification in the CRI's terms. */
+final class CriSandboxConfigFactory {
+
+    /** Every container of the sandbox needs the same configuration again, also after a restart. */
+    private static final String CONFIG = "dev.kaptan.sandbox-config";
+
+    private final String node;
+    private final LogFiles logs;
+    private final String cgroup;
+
+    CriSandboxConfigFactory(CriSettings settings) {
+        this.node = settings.node();
+        this.logs = new LogFiles(settings.logDirectory());
+        this.cgroup = settings.cgroup() == null ? "" : "/" + settings.cgroup();
+    }
+
+    PodSandboxConfig config(SandboxSpec spec) {
+        var config =
+                PodSandboxConfig.newBuilder()
+                        .setMetadata(
+                                PodSandboxMetadata.newBuilder()
+                                        .setNamespace(spec.pod().namespace())
+                                        .setName(spec.pod().name())
+                                        .setUid(spec.pod().uid())
+                                        .setAttempt(spec.attempt()))
+                        .setHostname(Objects.requireNonNullElse(spec.hostname(), ""))
+                        .setLogDirectory(logs.directory(spec.pod()).toString())
+                        .putAllLabels(RuntimeLabels.of(node, spec))
+                        .setLinux(linux(spec));
+        spec.hostPorts().forEach(port -> config.addPortMappings(mapping(port)));
+        return withItself(config.build());
+    }
+
+    private LinuxPodSandboxConfig linux(SandboxSpec spec) {
+        return LinuxPodSandboxConfig.newBuilder()
+                .setCgroupParent(Objects.requireNonNullElse(spec.cgroupParent(), cgroup))
+                .putAllSysctls(spec.sysctls())
+                .setSecurityContext(
+                        LinuxSandboxSecurityContext.newBuilder()
+                                .setNamespaceOptions(namespaces(spec))
+                                .setReadonlyRootfs(true)
+                                .setPrivileged(spec.privileged()))
+                .build();
+    }
+
+    private static NamespaceOption namespaces(SandboxSpec spec) {
+        return NamespaceOption.newBuilder()
+                .setNetwork(podOrNode(spec.hostNetwork()))
+                .setIpc(podOrNode(spec.hostIpc()))
+                .setPid(
+                        spec.hostPid() || spec.shareProcessNamespace()
+                                ? podOrNode(spec.hostPid())
+                                : NamespaceMode.CONTAINER)
+                .build();
+    }
+
+    private static NamespaceMode podOrNode(boolean ofHost) {
+        return ofHost ? NamespaceMode.NODE : NamespaceMode.POD;
+    }
+
+    private static dev.kaptan.cri.api.Cri.PortMapping mapping(PortMapping port) {
+        return dev.kaptan.cri.api.Cri.PortMapping.newBuilder()
+                .setProtocol(
+                        switch (port.protocol()) {
+                            case TCP -> Protocol.TCP;
+                            case UDP -> Protocol.UDP;
+                            case SCTP -> Protocol.SCTP;
+                        })
+                .setContainerPort(port.containerPort())
+                .setHostPort(port.hostPort())
+                .setHostIp(Objects.requireNonNullElse(port.hostIp(), ""))
+                .build();
+    }
+
+    private static PodSandboxConfig withItself(PodSandboxConfig config) {
+        String text = Base64.getEncoder().encodeToString(config.toByteArray());
+        return config.toBuilder().putAnnotations(CONFIG, text).build();
+    }
+
+    /** The configuration that a sandbox was made with. */
+    static PodSandboxConfig configOf(PodSandboxStatus sandbox) {
+        return withItself(read(sandbox.getAnnotationsOrDefault(CONFIG, "")));
+    }
+
+    /** The ports of the host that lead into a sandbox; none of one that is not Kaptan's. */
+    static List<dev.kaptan.cri.api.Cri.PortMapping> ports(PodSandbox sandbox) {
+        return read(sandbox.getAnnotationsOrDefault(CONFIG, "")).getPortMappingsList();
+    }
+
+    private static PodSandboxConfig read(String annotation) {
+        try {
+            return PodSandboxConfig.parseFrom(Base64.getDecoder().decode(annotation));
+        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.CREATE,
+                    "a sandbox's annotation " + CONFIG + " is broken",
+                    e);
+        }
+    }
+}

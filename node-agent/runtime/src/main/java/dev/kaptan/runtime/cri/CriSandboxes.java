@@ -1,0 +1,191 @@
+package dev.kaptan.runtime.cri;
+
+import dev.kaptan.cri.api.Cri.ListPodSandboxRequest;
+import dev.kaptan.cri.api.Cri.PodSandbox;
+import dev.kaptan.cri.api.Cri.PodSandboxFilter;
+import dev.kaptan.cri.api.Cri.PodSandboxState;
+import dev.kaptan.cri.api.Cri.PodSandboxStatus;
+import dev.kaptan.cri.api.Cri.PodSandboxStatusRequest;
+import dev.kaptan.cri.api.Cri.RemovePodSandboxRequest;
+import dev.kaptan.cri.api.Cri.RunPodSandboxRequest;
+import dev.kaptan.cri.api.Cri.StopPodSandboxRequest;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.Sandbox;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.adapter.InspectionCache;
+import dev.kaptan.runtime.adapter.InspectionCache.ListedState;
+import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.cri.network.CniNetwork;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.List;
+
+/** The sandboxes of this node. */
+final class CriSandboxes {
+
+    /** For the engine to notice a changed configuration of its network: a moment. */
+    private static final int ATTEMPTS = 20;
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private final CriClient engine;
+    private final CriSettings settings;
+    private final CriRuntimeHandlers handlers;
+    private final CniNetwork network;
+    private final StartLimiter starts;
+    private final CriSandboxConfigFactory request;
+    private final HostPortConflictCheck ports = new HostPortConflictCheck(() -> listed(PodSandboxFilter.newBuilder()));
+    private final InspectionCache<Sandbox> states = new InspectionCache<>(this::inspect);
+
+    CriSandboxes(CriClient engine, CriSettings settings, CniNetwork network, StartLimiter starts) {
+        this.engine = engine;
+        this.settings = settings;
+        this.handlers = new CriRuntimeHandlers(engine, settings.runtimeHandler());
+        this.network = network;
+        this.starts = starts;
+        this.request = new CriSandboxConfigFactory(settings);
+    }
+
+    List<Sandbox> list() {
+        return states.read(
+                ofNode().stream()
+                        .map(found -> new ListedState(found.getId(), found.getState().name(), true))
+                        .toList());
+    }
+
+    private List<PodSandbox> ofNode() {
+        return listed(PodSandboxFilter.newBuilder().putLabelSelector(RuntimeLabels.NODE, settings.node()));
+    }
+
+    private List<PodSandbox> listed(PodSandboxFilter.Builder filter) {
+        var request = ListPodSandboxRequest.newBuilder().setFilter(filter).build();
+        return engine.runtime(Kind.OTHER, cri -> cri.listPodSandbox(request)).getItemsList();
+    }
+
+    void invalidate(String id) {
+        states.invalidate(id);
+    }
+
+    private @Nullable Sandbox inspect(String id) {
+        PodSandboxStatus found = IgnoreNotFound.isFine(() -> status(id));
+        return found == null ? null : read(found);
+    }
+
+    private static Sandbox read(PodSandboxStatus found) {
+        var labels = new RuntimeLabels(found.getLabelsMap());
+        boolean running = found.getState() == PodSandboxState.SANDBOX_READY;
+        String ip = found.getNetwork().getIp();
+        return new Sandbox(
+                found.getId(),
+                labels.pod(),
+                labels.attempt(),
+                running,
+                running && !ip.isEmpty() ? ip : null,
+                labels.others(),
+                CriTimestamps.instant(found.getCreatedAt()));
+    }
+
+    /** Fails with {@link Kind#NOT_FOUND} if there is none of that id. */
+    PodSandboxStatus status(String id) {
+        var asked = PodSandboxStatusRequest.newBuilder().setPodSandboxId(id).build();
+        return engine.runtime(Kind.OTHER, cri -> cri.podSandboxStatus(asked)).getStatus();
+    }
+
+    String run(SandboxSpec spec) {
+        if (spec.hostNetwork()) {
+            return start(spec);
+        }
+        network.prepare(spec);
+        ports.check(spec);
+        for (int attempt = 1; ; attempt++) {
+            String id = startOnNetwork(spec, attempt == ATTEMPTS);
+            if (id != null) {
+                return id;
+            }
+            pause();
+        }
+    }
+
+    /** Null if the engine does not know the network yet. */
+    private @Nullable String startOnNetwork(SandboxSpec spec, boolean last) {
+        try {
+            String id = start(spec);
+            String address = status(id).getNetwork().getIp();
+            if (network.isCurrent(address)) {
+                return id;
+            }
+            stop(id);
+            remove(id);
+            if (last) {
+                throw ContainerRuntimeException.of(
+                        Kind.NETWORK,
+                        "the engine gave a sandbox the address %s, which is not of this node"
+                                .formatted(address));
+            }
+            return null;
+        } catch (ContainerRuntimeException e) {
+            if (!last && String.valueOf(e.getMessage()).contains("not initialized")) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    private static void pause() {
+        try {
+            Thread.sleep(PAUSE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ContainerRuntimeException.of(Kind.START, "interrupted while starting a sandbox", e);
+        }
+    }
+
+    private String start(SandboxSpec spec) {
+        var asked =
+                RunPodSandboxRequest.newBuilder()
+                        .setConfig(request.config(spec))
+                        .setRuntimeHandler(handlers.named(spec.runtimeHandler()))
+                        .build();
+        try {
+            return starts.inTurn(() ->
+                    engine.runtime(Kind.START, cri -> cri.runPodSandbox(asked)).getPodSandboxId());
+        } catch (ContainerRuntimeException e) {
+            removeLeftovers(spec);
+            throw e.kind() == Kind.NOT_FOUND
+                    ? ContainerRuntimeException.of(Kind.START, String.valueOf(e.getMessage()), e)
+                    : e;
+        }
+    }
+
+    /** A sandbox that failed keeps its name, so that the next of that attempt would fail, too. */
+    private void removeLeftovers(SandboxSpec spec) {
+        try {
+            ofNode().stream()
+                    .filter(found -> found.getState() == PodSandboxState.SANDBOX_NOTREADY)
+                    .filter(found -> isOf(spec, new RuntimeLabels(found.getLabelsMap())))
+                    .forEach(found -> {
+                        stop(found.getId());
+                        remove(found.getId());
+                    });
+        } catch (ContainerRuntimeException e) {
+            // the next attempt meets it again, and says so
+        }
+    }
+
+    private static boolean isOf(SandboxSpec spec, RuntimeLabels labels) {
+        return labels.pod().equals(spec.pod()) && labels.attempt() == spec.attempt();
+    }
+
+    void stop(String id) {
+        var asked = StopPodSandboxRequest.newBuilder().setPodSandboxId(id).build();
+        IgnoreNotFound.isFine(() -> engine.runtime(Kind.OTHER, cri -> cri.stopPodSandbox(asked)));
+    }
+
+    void remove(String id) {
+        var asked = RemovePodSandboxRequest.newBuilder().setPodSandboxId(id).build();
+        IgnoreNotFound.isFine(() -> engine.runtime(Kind.OTHER, cri -> cri.removePodSandbox(asked)));
+    }
+}

@@ -1,0 +1,12 @@
+package dev.kaptan.runtime.cri;
+
+import java.time.Instant;
+
+/** The CRI counts nanoseconds since 1970. */
+final class CriTimestamps {
+    private CriTimestamps() {}
+
+    static Instant instant(long nanos) {
+        return Instant.ofEpochSecond(0, nanos);
+    }
+}

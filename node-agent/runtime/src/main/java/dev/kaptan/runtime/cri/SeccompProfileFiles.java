@@ -1,0 +1,64 @@
+package dev.kaptan.runtime.cri;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Function;
+
+/** The engine reads seccomp profiles from files while it creates a container. */
+final class SeccompProfileFiles {
+
+    private final Path directory;
+
+    /**
+     * @param directory that the engine sees under the same path
+     */
+    SeccompProfileFiles(Path directory) {
+        this.directory = directory;
+    }
+
+    /**
+     * Calls with the file of a profile, or with null for one that the engine knows by name.
+     *
+     * @param profile as in {@link dev.kaptan.runtime.SecurityContext#seccompProfile()}
+     */
+    <T> T with(@Nullable String profile, Function<@Nullable Path, T> call) {
+        if (profile == null || profile.equals("unconfined")) {
+            return call.apply(null);
+        }
+        Path file = write(profile);
+        try {
+            return call.apply(file);
+        } finally {
+            delete(file);
+        }
+    }
+
+    private Path write(String profile) {
+        try {
+            Files.createDirectories(directory);
+            return Files.writeString(Files.createTempFile(directory, "seccomp-", ".json"), profile);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private static void delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private static ContainerRuntimeException failure(IOException e) {
+        return ContainerRuntimeException.of(
+                ContainerRuntimeException.Kind.CREATE,
+                "the seccomp profile cannot be handed over: " + e.getMessage(),
+                e);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.kaptan.runtime.cri.network;
+
+import dev.kaptan.runtime.address.Cidr;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+
+/** Writes the bridge as a CNI network configuration list (CNI specification 1.0, section 1). */
+final class BridgeCniConfig {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private BridgeCniConfig() {}
+
+    /**
+     * Masquerading is the host's: the plug-in would call iptables a dozen times for each sandbox. A
+     * Pod that calls itself through a Service needs hairpin mode.
+     */
+    static String text(String node, CniSettings.Bridge settings, Cidr podCidr) {
+        return """
+        {
+          "cniVersion": "0.4.0",
+          "name": %s,
+          "plugins": [
+            {
+              "type": "bridge",
+              "bridge": "%s",
+              "isGateway": true,
+              "hairpinMode": true,
+              "ipam": {
+                "type": "host-local",
+                "dataDir": %s,
+                "ranges": [[{
+                  "subnet": "%s",
+                  "gateway": "%s",
+                  "rangeStart": "%s",
+                  "rangeEnd": "%s"
+                }]],
+                "routes": [{"dst": "0.0.0.0/0"}]
+              }
+            },
+            {
+              "type": "portmap",
+              "capabilities": {"portMappings": true}
+            }
+          ]
+        }
+        """
+                .formatted(
+                        quoted("kaptan-" + node),
+                        settings.bridge(),
+                        quoted(settings.addressDirectory().toString()),
+                        settings.clusterCidr(),
+                        settings.clusterCidr().gateway(),
+                        podCidr.first().plus(2),
+                        podCidr.first().plus(podCidr.size() - 2));
+    }
+
+    private static String quoted(String text) {
+        try {
+            return JSON.writeValueAsString(text);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a string can be written as JSON", e);
+        }
+    }
+}

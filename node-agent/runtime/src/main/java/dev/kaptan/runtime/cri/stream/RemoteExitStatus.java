@@ -1,0 +1,34 @@
+package dev.kaptan.runtime.cri.stream;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+
+/**
+ * How a remote command ended: a {@code Status} object in the error stream of {@code
+ * v4.channel.k8s.io}.
+ *
+ * @param exitCode null if there was no command to end
+ * @param message why it could not be started, or empty
+ */
+public record RemoteExitStatus(@Nullable Integer exitCode, String message) {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    static RemoteExitStatus parse(byte[] json) throws IOException {
+        JsonNode status = JSON.readTree(json);
+        if (status.path("status").asText().equals("Success")) {
+            return new RemoteExitStatus(0, "");
+        }
+        for (JsonNode cause : status.path("details").path("causes")) {
+            if (cause.path("reason").asText().equals("ExitCode")) {
+                return new RemoteExitStatus(Integer.valueOf(cause.path("message").asText()), "");
+            }
+        }
+        String message = status.path("message").asText("the engine did not say how it ended");
+        return new RemoteExitStatus(ExecStartErrors.exitCode(message), message);
+    }
+}

@@ -1,0 +1,177 @@
+package dev.kaptan.runtime.cri.stream;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.StreamOptions;
+import dev.kaptan.runtime.StreamSession;
+import dev.kaptan.runtime.adapter.BoundedPipe;
+import dev.kaptan.runtime.http.EngineStream;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/**
+ * A session by the protocol {@code v4.channel.k8s.io}: one stream for each of the command's, one
+ * for its end and one for the terminal's size. A thread of its own takes them apart.
+ */
+final class SpdyStreamSession implements StreamSession {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SpdyStreamSession.class);
+
+    private static final int NONE = 0;
+
+    private final SpdyConnection connection;
+    private final StreamOptions options;
+    private final ExitCodeResolver exit;
+    private final int errorStream;
+    private final int stdinStream;
+    private final int stdoutStream;
+    private final int stderrStream;
+    private final int resizeStream;
+    private final BoundedPipe stdout = new BoundedPipe();
+    private final BoundedPipe stderr = new BoundedPipe();
+    private final ByteArrayOutputStream error = new ByteArrayOutputStream();
+    private final CompletableFuture<RemoteExitStatus> end = new CompletableFuture<>();
+
+    /** Opens all streams: the server waits for them before it starts the command. */
+    private SpdyStreamSession(SpdyConnection connection, StreamOptions options, ExitCodeResolver exit)
+            throws IOException {
+        this.connection = connection;
+        this.options = options;
+        this.exit = exit;
+        this.errorStream = open("error");
+        this.stdinStream = options.stdin() ? open("stdin") : NONE;
+        this.stdoutStream = options.stdout() ? open("stdout") : NONE;
+        this.stderrStream = options.stderr() ? open("stderr") : NONE;
+        this.resizeStream = options.tty() ? open("resize") : NONE;
+    }
+
+    private int open(String type) throws IOException {
+        return connection.frames().open(Map.of("streamtype", type));
+    }
+
+    static SpdyStreamSession start(EngineStream upgraded, StreamOptions options, ExitCodeResolver exit)
+            throws IOException {
+        var session = new SpdyStreamSession(new SpdyConnection(upgraded), options, exit);
+        Thread.ofVirtual().name("container-streams").start(session::takeApart);
+        return session;
+    }
+
+    private void takeApart() {
+        try {
+            connection.receive(this::receive);
+            RemoteExitStatus status = RemoteExitStatus.parse(error.toByteArray());
+            (options.tty() ? stdout : stderr).write(status.message().getBytes(UTF_8));
+            end.complete(status);
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("The streams of a command ended early", e);
+            end.completeExceptionally(e);
+        } finally {
+            stdout.end();
+            stderr.end();
+            connection.close();
+        }
+    }
+
+    private void receive(int stream, byte[] bytes) {
+        if (stream == stdoutStream) {
+            stdout.write(bytes);
+        } else if (stream == stderrStream) {
+            stderr.write(bytes);
+        } else if (stream == errorStream) {
+            error.writeBytes(bytes);
+        }
+    }
+
+    @Override
+    public OutputStream stdin() {
+        return options.stdin() ? new StdinStream() : OutputStream.nullOutputStream();
+    }
+
+    private final class StdinStream extends OutputStream {
+        @Override
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            connection.frames().write(stdinStream, bytes, offset, length);
+        }
+
+        @Override
+        public void close() {
+            closeStdin();
+        }
+    }
+
+    @Override
+    public InputStream stdout() {
+        return stdout.input();
+    }
+
+    @Override
+    public InputStream stderr() {
+        return stderr.input();
+    }
+
+    @Override
+    public void closeStdin() {
+        if (options.stdin()) {
+            tell("end of input", () -> connection.frames().end(stdinStream));
+        }
+    }
+
+    @Override
+    public void resize(int width, int height) {
+        if (options.tty()) {
+            byte[] size = "{\"Width\":%d,\"Height\":%d}\n".formatted(width, height).getBytes(UTF_8);
+            tell("size", () -> connection.frames().write(resizeStream, size, 0, size.length));
+        }
+    }
+
+    private interface SendAction {
+        void send() throws IOException;
+    }
+
+    private static void tell(String what, SendAction message) {
+        try {
+            message.send();
+        } catch (IOException e) {
+            LOG.debug("The command was gone before it was told the {}", what, e);
+        }
+    }
+
+    @Override
+    public int awaitExit() throws InterruptedException {
+        try {
+            return exit.code(end.get());
+        } catch (ExecutionException e) {
+            throw ContainerRuntimeException.of(
+                    Kind.ENGINE_UNAVAILABLE,
+                    "lost the connection to a command: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+        try {
+            stdout.input().close();
+            stderr.input().close();
+        } catch (IOException e) {
+            throw new IllegalStateException("a pipe in memory can be closed", e);
+        }
+    }
+}

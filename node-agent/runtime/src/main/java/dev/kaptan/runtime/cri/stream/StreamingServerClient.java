@@ -1,0 +1,79 @@
+package dev.kaptan.runtime.cri.stream;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.PortConnection;
+import dev.kaptan.runtime.StreamOptions;
+import dev.kaptan.runtime.StreamSession;
+import dev.kaptan.runtime.http.EngineAddress;
+import dev.kaptan.runtime.http.EngineHttpClient;
+import dev.kaptan.runtime.http.EngineHttpException;
+import dev.kaptan.runtime.http.EngineStream;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+
+/** Where the engine serves the streams that its CRI answers have the URLs of. */
+public final class StreamingServerClient {
+
+    private final Duration timeout;
+    private final ScheduledExecutorService watchdog;
+
+    /**
+     * @param timeout for the server to answer
+     * @param watchdog ends calls that take too long
+     */
+    public StreamingServerClient(Duration timeout, ScheduledExecutorService watchdog) {
+        this.timeout = timeout;
+        this.watchdog = watchdog;
+    }
+
+    /**
+     * @param url that the engine gave for one session
+     */
+    public StreamSession connect(String url, StreamOptions options, ExitCodeResolver exit) {
+        return upgraded(
+                url, "v4.channel.k8s.io", stream -> SpdyStreamSession.start(stream, options, exit));
+    }
+
+    /**
+     * @param url that the engine gave for a sandbox
+     */
+    public PortConnection connectPort(String url, int port) {
+        return upgraded(url, "portforward.k8s.io", stream -> SpdyPortConnection.start(stream, port));
+    }
+
+    private interface SessionFactory<T> {
+        T on(EngineStream stream) throws IOException;
+    }
+
+    private <T> T upgraded(String url, String protocol, SessionFactory<T> start) {
+        URI address = URI.create(url);
+        if (!"http".equals(address.getScheme())) {
+            throw ContainerRuntimeException.of(
+                    Kind.EXEC, "the engine's streaming server must not use TLS, is " + url);
+        }
+        var engine = new EngineAddress("tcp://" + address.getRawAuthority());
+        var http = new EngineHttpClient(engine, timeout, 1, watchdog);
+        try {
+            return start.on(http.upgrade(address.getRawPath(), headers(protocol)));
+        } catch (EngineHttpException e) {
+            throw ContainerRuntimeException.of(Kind.EXEC, String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw ContainerRuntimeException.of(
+                    Kind.ENGINE_UNAVAILABLE,
+                    "lost the connection to the engine's streams: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private static Map<String, String> headers(String protocol) {
+        return Map.of(
+                "Connection", "Upgrade",
+                "Upgrade", "SPDY/3.1",
+                "X-Stream-Protocol-Version", protocol);
+    }
+}

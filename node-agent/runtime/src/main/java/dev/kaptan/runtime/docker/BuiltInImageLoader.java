@@ -1,0 +1,25 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.adapter.GoArchitectures;
+import dev.kaptan.runtime.builtin.BuiltInImage;
+
+import java.io.ByteArrayInputStream;
+
+/** Puts the images that Kaptan brings into the engine. */
+final class BuiltInImageLoader {
+
+    private final DockerEngineClient engine;
+
+    BuiltInImageLoader(DockerEngineClient engine) {
+        this.engine = engine;
+    }
+
+    void load(BuiltInImage image) {
+        byte[] archive = image.archive(architecture());
+        engine.commands().loadImageCmd(new ByteArrayInputStream(archive)).exec();
+    }
+
+    private String architecture() {
+        return GoArchitectures.architecture(engine.commands().infoCmd().exec().getArchitecture());
+    }
+}

@@ -1,0 +1,82 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.adapter.InspectionCache;
+import dev.kaptan.runtime.adapter.InspectionCache.ListedState;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.Container;
+
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Lists this node's containers in one call, and inspects each once a state. */
+final class ContainerInspector<T> {
+
+    private static final Set<String> LASTING = Set.of("running", "exited");
+
+    private final DockerEngineClient engine;
+    private final Map<String, String> filter;
+    private final Function<InspectContainerResponse, T> reader;
+    private final InspectionCache<T> states = new InspectionCache<>(this::inspect);
+
+    ContainerInspector(
+            DockerEngineClient engine,
+            Map<String, String> filter,
+            Function<InspectContainerResponse, T> reader) {
+        this.engine = engine;
+        this.filter = filter;
+        this.reader = reader;
+    }
+
+    List<T> list() {
+        return states.read(
+                DockerExceptionTranslator.translated(Kind.OTHER, this::ask).stream()
+                        .map(found ->
+                                new ListedState(
+                                        found.getId(),
+                                        found.getState(),
+                                        LASTING.contains(found.getState())))
+                        .toList());
+    }
+
+    private List<Container> ask() {
+        return engine.commands()
+                .listContainersCmd()
+                .withShowAll(true)
+                .withLabelFilter(filter)
+                .exec();
+    }
+
+    void invalidate(String id) {
+        states.invalidate(id);
+    }
+
+    /** Null if there is none of that id. */
+    @Nullable T inspect(String id) {
+        InspectContainerResponse found = find(engine, id);
+        return found == null || !isOurs(found) ? null : reader.apply(found);
+    }
+
+    static @Nullable InspectContainerResponse find(DockerEngineClient engine, String id) {
+        return DockerExceptionTranslator.translated(
+                Kind.OTHER,
+                () -> {
+                    try {
+                        return engine.commands().inspectContainerCmd(id).exec();
+                    } catch (NotFoundException e) {
+                        return null;
+                    }
+                });
+    }
+
+    private boolean isOurs(InspectContainerResponse found) {
+        Map<String, String> labels = found.getConfig().getLabels();
+        return labels != null && labels.entrySet().containsAll(filter.entrySet());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.StreamOptions;
+import dev.kaptan.runtime.StreamSession;
+import dev.kaptan.runtime.http.EngineStream;
+import com.fasterxml.jackson.databind.JsonNode;
+
+
+import java.io.IOException;
+
+/** Connections with the first process of a container. */
+final class DockerAttachClient {
+
+    private final DockerEngineClient engine;
+
+    DockerAttachClient(DockerEngineClient engine) {
+        this.engine = engine;
+    }
+
+    StreamSession open(String containerId, StreamOptions options) {
+        String target =
+                "/containers/%s/attach?stream=1&stdin=%d&stdout=%d&stderr=%d"
+                        .formatted(
+                                containerId,
+                                bit(options.stdin()),
+                                bit(DockerStreamSession.attachesStdout(options)),
+                                bit(options.stderr()));
+        EngineStream stream =
+                DockerExceptionTranslator.translated(Kind.EXEC, () -> engine.http().upgrade(target, new byte[0]));
+        if (!isRunning(containerId)) {
+            stream.close();
+            throw ContainerRuntimeException.of(Kind.EXEC, "container " + containerId + " is not running");
+        }
+        return DockerStreamSession.start(
+                stream,
+                options,
+                (width, height) -> resize(containerId, width, height),
+                () -> exitCode(containerId),
+                () -> {});
+    }
+
+    /**
+     * The engine accepts an attachment to an ended container and then waits for its next start. If
+     * the container runs after the connection was made, its end closes the connection.
+     */
+    private boolean isRunning(String containerId) {
+        return Boolean.TRUE.equals(
+                DockerExceptionTranslator.translated(
+                                Kind.EXEC,
+                                () ->
+                                        engine.commands()
+                                                .inspectContainerCmd(containerId)
+                                                .exec()
+                                                .getState())
+                        .getRunning());
+    }
+
+    private static int bit(boolean flag) {
+        return flag ? 1 : 0;
+    }
+
+    private void resize(String containerId, int width, int height) {
+        DockerExceptionTranslator.translated(
+                Kind.EXEC,
+                () ->
+                        engine.commands()
+                                .resizeContainerCmd(containerId)
+                                .withSize(height, width)
+                                .exec());
+    }
+
+    /** The engine answers at once, and sends the body when the container has ended. */
+    private int exitCode(String containerId) throws InterruptedException {
+        try (EngineStream wait =
+                DockerExceptionTranslator.translated(
+                        Kind.EXEC,
+                        () ->
+                                engine.http().stream(
+                                        "POST", "/containers/" + containerId + "/wait"))) {
+            JsonNode end = engine.json().readTree(wait.in());
+            return end.path("StatusCode").asInt();
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("interrupted while waiting for a container");
+            }
+            throw ContainerRuntimeException.of(
+                    Kind.ENGINE_UNAVAILABLE, "lost the engine while waiting: " + e.getMessage(), e);
+        }
+    }
+}

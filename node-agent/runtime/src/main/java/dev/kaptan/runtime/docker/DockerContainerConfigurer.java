@@ -1,0 +1,125 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.ContainerResources;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.Device;
+import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.adapter.HostDevices;
+import dev.kaptan.runtime.adapter.RuntimeLabels;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.LogConfig;
+
+
+import java.util.Map;
+
+/** Writes a container's specification in the engine's terms. */
+final class DockerContainerConfigurer {
+
+    static final String TYPE = "container";
+
+    private final String node;
+    private final LogRotation logs;
+    private final HostFeatureDetector abilities;
+
+    DockerContainerConfigurer(String node, LogRotation logs, HostFeatureDetector abilities) {
+        this.node = node;
+        this.logs = logs;
+        this.abilities = abilities;
+    }
+
+    CreateContainerCmd fill(
+            CreateContainerCmd command, String sandboxId, RuntimeLabels sandbox, ContainerSpec spec) {
+        command.withImage(spec.imageId())
+                .withName(DockerContainerNames.container(spec.name(), spec.pod(), spec.attempt()))
+                .withLabels(labels(sandboxId, spec))
+                .withEnv(spec.env().stream().map(v -> v.name() + "=" + v.value()).toList())
+                .withStdinOpen(spec.stdin())
+                .withStdInOnce(spec.stdinOnce())
+                .withTty(spec.tty())
+                .withHostConfig(hostConfig(sandboxId, sandbox, spec));
+        program(command, spec);
+        DockerSecurityOptions.user(spec.security()).ifPresent(command::withUser);
+        return command;
+    }
+
+    private Map<String, String> labels(String sandboxId, ContainerSpec spec) {
+        var labels = RuntimeLabels.of(node, sandboxId, spec);
+        labels.put(RuntimeLabels.TYPE, TYPE);
+        return labels;
+    }
+
+    private static void program(CreateContainerCmd command, ContainerSpec spec) {
+        if (spec.command() != null) {
+            command.withEntrypoint(spec.command());
+        }
+        if (spec.args() != null) {
+            command.withCmd(spec.args());
+        }
+        if (spec.workingDir() != null) {
+            command.withWorkingDir(spec.workingDir());
+        }
+        if (spec.stopSignal() != null) {
+            command.withStopSignal(spec.stopSignal());
+        }
+    }
+
+    private HostConfig hostConfig(String sandboxId, RuntimeLabels sandbox, ContainerSpec spec) {
+        String join = "container:" + sandboxId;
+        var config =
+                HostConfig.newHostConfig()
+                        .withNetworkMode(join)
+                        .withIpcMode(join)
+                        .withMounts(spec.mounts().stream().map(DockerBindMounts::of).toList())
+                        .withDevices(spec.devices().stream().map(DockerContainerConfigurer::device).toList())
+                        .withLogConfig(logConfig());
+        switch (sandbox.pidMode()) {
+            case HOST -> config.withPidMode("host");
+            case POD -> config.withPidMode(join);
+            case CONTAINER -> {
+                if (spec.processesOf() != null) {
+                    config.withPidMode("container:" + spec.processesOf());
+                }
+            }
+        }
+        if (sandbox.runtimeHandler() != null) {
+            config.withRuntime(sandbox.runtimeHandler());
+        }
+        limit(config, spec.resources());
+        DockerSecurityOptions.apply(config, spec.security());
+        return config;
+    }
+
+    private LogConfig logConfig() {
+        return new LogConfig(
+                LogConfig.LoggingType.JSON_FILE,
+                Map.of("max-size", logs.maxSize(), "max-file", Integer.toString(logs.maxFiles())));
+    }
+
+    /** Memory and swap together may not exceed the limit: no swap. */
+    private void limit(HostConfig config, ContainerResources resources) {
+        config.withCpuShares((int) resources.cpuShares())
+                .withOomScoreAdj(abilities.oomScore(resources.oomScoreAdjust()));
+        if (resources.cpuQuotaMicros() > 0) {
+            config.withCpuQuota(resources.cpuQuotaMicros())
+                    .withCpuPeriod(resources.cpuPeriodMicros());
+        }
+        if (resources.memoryLimitBytes() > 0) {
+            config.withMemory(resources.memoryLimitBytes())
+                    .withMemorySwap(resources.memoryLimitBytes());
+        }
+    }
+
+    private static com.github.dockerjava.api.model.Device device(Device device) {
+        return switch (device) {
+            case Device.DeviceNode(var host, var container, var permissions) ->
+                    new com.github.dockerjava.api.model.Device(
+                            permissions, container, HostDevices.require(host));
+            case Device.CdiDevice(var name) ->
+                    throw ContainerRuntimeException.of(
+                            ContainerRuntimeException.Kind.CREATE,
+                            "this engine knows no CDI devices, such as " + name);
+        };
+    }
+}

@@ -1,0 +1,47 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.http.EngineHttpClient;
+import dev.kaptan.runtime.http.EngineResponse;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.core.DockerClientConfig;
+import com.github.dockerjava.core.DockerClientImpl;
+
+
+import java.io.IOException;
+import java.util.concurrent.ScheduledExecutorService;
+
+/** The ways to the engine: docker-java's commands, and HTTP for what it has no good command for. */
+record DockerEngineClient(DockerClient commands, EngineHttpClient http, ObjectMapper json) {
+
+    /** Of Docker 28.5, the newest that Debian ships. */
+    private static final int NEWEST_API = 51;
+
+    static DockerEngineClient at(DockerSettings settings, ScheduledExecutorService watchdog) {
+        var http =
+                new EngineHttpClient(
+                        settings.engine(),
+                        settings.callTimeout(),
+                        settings.concurrentCalls(),
+                        watchdog,
+                        NEWEST_API);
+        DockerClientConfig config = new IsolatedDockerClientConfig(settings.engine());
+        return new DockerEngineClient(
+                DockerClientImpl.getInstance(config, http),
+                http,
+                DockerClientConfig.getDefaultObjectMapper());
+    }
+
+    JsonNode tree(EngineResponse reply) {
+        try {
+            return json.readTree(reply.getBody());
+        } catch (IOException e) {
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.OTHER,
+                    "the engine's answer is no JSON: " + e.getMessage(),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.RegistryCredentials;
+import dev.kaptan.runtime.adapter.ImageReference;
+import dev.kaptan.runtime.http.DockerErrors;
+import dev.kaptan.runtime.http.EngineHttpException;
+import dev.kaptan.runtime.http.EngineStream;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+
+/** Pulls by the engine's progress stream, whose status is 200 even where the pull fails. */
+final class DockerImagePuller {
+
+    /** For the registry to answer at all; layers may take as long as they do. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final DockerEngineClient engine;
+
+    DockerImagePuller(DockerEngineClient engine) {
+        this.engine = engine;
+    }
+
+    void run(String reference, @Nullable RegistryCredentials credentials) {
+        try (EngineStream progress = open(reference, credentials)) {
+            follow(engine.json().readerFor(JsonNode.class).readValues(progress.in()));
+        } catch (EngineHttpException e) {
+            throw ContainerRuntimeException.of(Kind.IMAGE_PULL, DockerErrors.of(e), e);
+        } catch (IOException e) {
+            throw ContainerRuntimeException.of(
+                    Kind.ENGINE_UNAVAILABLE, "lost the engine while pulling: " + e.getMessage(), e);
+        }
+    }
+
+    private EngineStream open(String reference, @Nullable RegistryCredentials credentials) {
+        String image = URLEncoder.encode(ImageReference.withTag(reference), StandardCharsets.UTF_8);
+        return engine.http()
+                .patientStream(
+                        "POST",
+                        "/images/create?fromImage=" + image,
+                        authorization(credentials),
+                        PATIENCE);
+    }
+
+    private static void follow(MappingIterator<JsonNode> progress) throws IOException {
+        while (progress.hasNextValue()) {
+            JsonNode error = progress.nextValue().get("error");
+            if (error != null) {
+                throw ContainerRuntimeException.of(Kind.IMAGE_PULL, error.asText());
+            }
+        }
+    }
+
+    /** Engine API, section "Authentication": base64url of a JSON object. */
+    private Map<String, String> authorization(@Nullable RegistryCredentials credentials) {
+        if (credentials == null) {
+            return Map.of();
+        }
+        var fields =
+                Map.of(
+                        "username", credentials.username(),
+                        "password", credentials.password(),
+                        "serveraddress", credentials.serverAddress());
+        try {
+            byte[] json = engine.json().writeValueAsBytes(fields);
+            return Map.of("X-Registry-Auth", Base64.getUrlEncoder().encodeToString(json));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("strings can be written as JSON", e);
+        }
+    }
+}

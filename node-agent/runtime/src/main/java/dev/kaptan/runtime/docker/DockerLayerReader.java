@@ -1,0 +1,114 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.LayerReader;
+import dev.kaptan.runtime.adapter.LayerStreams;
+import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.runtime.http.DockerErrors;
+import dev.kaptan.runtime.http.EngineHttpException;
+import dev.kaptan.runtime.tar.TarEntry;
+import dev.kaptan.runtime.tar.TarReader;
+import com.fasterxml.jackson.databind.JsonNode;
+
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads the layers of an image out of what {@code docker save} writes. Their order stands at its
+ * end, so that all of them are kept until then.
+ */
+final class DockerLayerReader {
+
+    /** For the engine to gather an image before it sends anything. */
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    private static final String MANIFEST = "manifest.json";
+    private static final int LONGEST_MANIFEST = 16 << 20;
+
+    private final DockerEngineClient engine;
+
+    DockerLayerReader(DockerEngineClient engine) {
+        this.engine = engine;
+    }
+
+    void read(String imageId, Path work, LayerReader reader) throws IOException {
+        if (engine.http().call("GET", "/images/" + imageId + "/json", null).getStatusCode()
+                == 404) {
+            throw ContainerRuntimeException.of(Kind.IMAGE_NOT_FOUND, "No such image: " + imageId);
+        }
+        var saved = work.resolve("saved");
+        Files.createDirectory(saved);
+        try {
+            var archive = new SavedImage(saved);
+            try (var stream =
+                    engine.http()
+                            .patientStream(
+                                    "GET", "/images/" + imageId + "/get", Map.of(), PATIENCE)) {
+                archive.fetch(new TarReader(stream.in()));
+            }
+            for (var layer : archive.layers(engine)) {
+                try (var content = Files.newInputStream(layer)) {
+                    reader.read(LayerStreams.plain(content));
+                }
+            }
+        } catch (EngineHttpException e) {
+            throw ContainerRuntimeException.of(Kind.OTHER, DockerErrors.of(e), e);
+        } finally {
+            FileTrees.delete(saved);
+        }
+    }
+
+    /** The files of a saved image, under numbers: their names are others' to choose. */
+    private static final class SavedImage {
+        private final Path directory;
+        private final Map<String, Path> files = new HashMap<>();
+        private final Map<String, String> links = new HashMap<>();
+        private byte[] manifest = new byte[0];
+
+        SavedImage(Path directory) {
+            this.directory = directory;
+        }
+
+        void fetch(TarReader archive) throws IOException {
+            for (var entry = archive.next(); entry != null; entry = archive.next()) {
+                var name = normal(entry.name());
+                if (name.equals(MANIFEST)) {
+                    manifest = archive.content().readNBytes(LONGEST_MANIFEST);
+                } else if (entry.kind() == TarEntry.Kind.FILE) {
+                    var file = directory.resolve(Integer.toString(files.size()));
+                    Files.copy(archive.content(), file);
+                    files.put(name, file);
+                } else if (entry.kind() == TarEntry.Kind.SYMBOLIC_LINK) {
+                    links.put(name, normal(Path.of(name).resolveSibling(entry.link()).toString()));
+                }
+            }
+        }
+
+        private static String normal(String name) {
+            return Path.of("/", name).normalize().toString().substring(1);
+        }
+
+        /** In the order of the manifest; equal ones may be links to one file. */
+        List<Path> layers(DockerEngineClient engine) throws IOException {
+            JsonNode image = engine.json().readTree(manifest).path(0);
+            var layers = new ArrayList<Path>();
+            for (JsonNode layer : image.path("Layers")) {
+                var name = normal(layer.asText());
+                var file = files.get(links.getOrDefault(name, name));
+                if (file == null) {
+                    throw new IOException("the engine saved an image without its layer " + name);
+                }
+                layers.add(file);
+            }
+            return layers;
+        }
+    }
+}

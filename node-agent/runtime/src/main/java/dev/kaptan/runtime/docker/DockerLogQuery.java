@@ -1,0 +1,59 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.LogOptions;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+
+/**
+ * What to ask the engine for.
+ *
+ * @param tail messages from the end, null for all; a long line has several
+ */
+record DockerLogQuery(boolean follow, boolean timestamps, @Nullable Instant since, @Nullable Long tail) {
+
+    /** No log has more lines. */
+    private static final long MOST_LINES = 1L << 30;
+
+    static DockerLogQuery of(LogOptions options) {
+        Long tail = options.tailLines();
+        return new DockerLogQuery(
+                options.follow(),
+                options.timestamps(),
+                options.since(),
+                tail == null || tail > MOST_LINES ? null : tail);
+    }
+
+    DockerLogQuery from(@Nullable Instant instant) {
+        return new DockerLogQuery(follow, timestamps, instant, null);
+    }
+
+    DockerLogQuery last(long messages) {
+        return new DockerLogQuery(follow, timestamps, since, messages);
+    }
+
+    /** With the time of each message in front of it. */
+    DockerLogQuery stamped() {
+        return new DockerLogQuery(follow, true, since, tail);
+    }
+
+    DockerLogQuery withoutFollowing() {
+        return new DockerLogQuery(false, timestamps, since, tail);
+    }
+
+    String target(String containerId) {
+        return "/containers/%s/logs?stdout=1&stderr=1&follow=%b&timestamps=%b&tail=%s&since=%s"
+                .formatted(
+                        containerId,
+                        follow,
+                        timestamps,
+                        tail == null ? "all" : tail,
+                        since == null ? "0" : seconds(since));
+    }
+
+    /** Seconds with nine digits behind the point, which the engine reads exactly. */
+    private static String seconds(Instant since) {
+        return "%d.%09d".formatted(since.getEpochSecond(), since.getNano());
+    }
+}

@@ -1,0 +1,38 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.PortConnection;
+import dev.kaptan.runtime.StreamOptions;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Connections with ports in sandboxes. The engine has no call for them, and the agent may be
+ * outside the Pods' network: a program in the sandbox's own image connects and passes the bytes on.
+ */
+final class DockerPortForwarder {
+
+    private static final List<String> RELAY = List.of("/relay");
+
+    private final DockerExecClient execs;
+
+    DockerPortForwarder(DockerExecClient execs) {
+        this.execs = execs;
+    }
+
+    PortConnection open(String sandboxId, int port) {
+        var session = execs.open(sandboxId, RELAY, new StreamOptions(true, true, false, false));
+        byte high = (byte) (port >> 8);
+        byte low = (byte) port;
+        try {
+            session.stdin().write(new byte[] {high, low, high, low});
+        } catch (IOException e) {
+            session.close();
+            throw ContainerRuntimeException.of(
+                    Kind.NETWORK, "lost the connection to a sandbox: " + e.getMessage(), e);
+        }
+        return new RelayPortConnection(session, sandboxId, port);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.PortMapping;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.builtin.BuiltInImage;
+import dev.kaptan.runtime.docker.network.NetworkAssignment;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.InternetProtocol;
+import com.github.dockerjava.api.model.LogConfig;
+import com.github.dockerjava.api.model.PortBinding;
+import com.github.dockerjava.api.model.Ports;
+
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+
+/** Writes a sandbox's specification in the engine's terms. */
+final class DockerSandboxConfigurer {
+
+    static final String TYPE = "podsandbox";
+
+    /** The kubelet's, so that a pod's sandbox is the last of it to die. */
+    private static final int OOM_SCORE = -998;
+
+    private final String node;
+    private final HostFeatureDetector abilities;
+
+    DockerSandboxConfigurer(String node, HostFeatureDetector abilities) {
+        this.node = node;
+        this.abilities = abilities;
+    }
+
+    CreateContainerCmd fill(
+            CreateContainerCmd command, SandboxSpec spec, @Nullable NetworkAssignment placement) {
+        String address =
+                placement == null || placement.address() == null
+                        ? null
+                        : placement.address().toString();
+        command.withImage(BuiltInImage.PAUSE.reference())
+                .withName(DockerContainerNames.sandbox(spec.pod(), spec.attempt()))
+                .withLabels(labels(spec, address))
+                .withExposedPorts(spec.hostPorts().stream().map(DockerSandboxConfigurer::exposed).toList())
+                .withHostConfig(hostConfig(spec, placement));
+        if (address != null) {
+            command.withIpv4Address(address);
+        }
+        if (spec.hostname() != null) {
+            command.withHostName(spec.hostname());
+        }
+        return command;
+    }
+
+    private Map<String, String> labels(SandboxSpec spec, @Nullable String address) {
+        var labels = RuntimeLabels.of(node, spec);
+        labels.put(RuntimeLabels.TYPE, TYPE);
+        if (address != null) {
+            labels.put(RuntimeLabels.ADDRESS, address);
+        }
+        return labels;
+    }
+
+    private HostConfig hostConfig(SandboxSpec spec, @Nullable NetworkAssignment placement) {
+        var config =
+                HostConfig.newHostConfig()
+                        .withNetworkMode(placement == null ? "host" : placement.networkName())
+                        .withIpcMode(spec.hostIpc() ? "host" : "shareable")
+                        .withOomScoreAdj(abilities.oomScore(OOM_SCORE))
+                        .withCpuShares(2)
+                        .withSecurityOpts(List.of("no-new-privileges"))
+                        .withReadonlyRootfs(true)
+                        .withSysctls(spec.sysctls())
+                        .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))
+                        .withPortBindings(
+                                spec.hostPorts().stream().map(DockerSandboxConfigurer::binding).toList());
+        if (spec.hostPid()) {
+            config.withPidMode("host");
+        }
+        if (spec.cgroupParent() != null) {
+            config.withCgroupParent(spec.cgroupParent());
+        }
+        if (spec.runtimeHandler() != null) {
+            config.withRuntime(spec.runtimeHandler());
+        }
+        return config;
+    }
+
+    private static ExposedPort exposed(PortMapping mapping) {
+        return new ExposedPort(
+                mapping.containerPort(),
+                switch (mapping.protocol()) {
+                    case TCP -> InternetProtocol.TCP;
+                    case UDP -> InternetProtocol.UDP;
+                    case SCTP -> InternetProtocol.SCTP;
+                });
+    }
+
+    /** Without an address Docker also listens by IPv6, where the node's IPv4 rules do not apply. */
+    private static PortBinding binding(PortMapping mapping) {
+        var address = mapping.hostIp() == null ? "0.0.0.0" : mapping.hostIp();
+        var host = new Ports.Binding(address, Integer.toString(mapping.hostPort()));
+        return new PortBinding(host, exposed(mapping));
+    }
+}

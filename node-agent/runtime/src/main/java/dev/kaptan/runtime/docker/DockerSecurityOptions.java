@@ -1,0 +1,51 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.SecurityContext;
+import dev.kaptan.runtime.adapter.LinuxCapabilities;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
+
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes a security context in the engine's terms. */
+final class DockerSecurityOptions {
+    private DockerSecurityOptions() {}
+
+    static Optional<String> user(SecurityContext security) {
+        var group = security.runAsGroup() == null ? "" : ":" + security.runAsGroup();
+        return Optional.ofNullable(security.runAsUser())
+                .map(String::valueOf)
+                .or(() -> Optional.ofNullable(security.runAsUsername()))
+                .map(user -> user + group);
+    }
+
+    static void apply(HostConfig config, SecurityContext security) {
+        config.withPrivileged(security.privileged())
+                .withReadonlyRootfs(security.readOnlyRootFilesystem())
+                .withCapAdd(capabilities(security.capabilitiesAdd()))
+                .withCapDrop(capabilities(security.capabilitiesDrop()))
+                .withGroupAdd(security.supplementalGroups().stream().map(String::valueOf).toList())
+                .withSecurityOpts(options(security));
+    }
+
+    private static List<String> options(SecurityContext security) {
+        var options = new ArrayList<String>();
+        if (security.noNewPrivileges()) {
+            options.add("no-new-privileges");
+        }
+        if (security.seccompProfile() != null) {
+            options.add("seccomp=" + security.seccompProfile());
+        }
+        if (security.appArmorProfile() != null) {
+            options.add("apparmor=" + security.appArmorProfile());
+        }
+        return options;
+    }
+
+    private static Capability[] capabilities(List<String> names) {
+        return names.stream().map(LinuxCapabilities::named).toArray(Capability[]::new);
+    }
+}

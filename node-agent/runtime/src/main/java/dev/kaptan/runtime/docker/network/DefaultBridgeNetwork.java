@@ -1,0 +1,83 @@
+package dev.kaptan.runtime.docker.network;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.runtime.address.Ipv4;
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.model.Network;
+
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * The default bridge of an engine that only this node uses. Its subnet is the node's range ({@code
+ * dockerd --bip}), so the engine assigns the addresses. Routes between nodes are configured
+ * elsewhere.
+ */
+public final class DefaultBridgeNetwork implements DockerPodNetwork {
+
+    private static final String NAME = "bridge";
+
+    private final DockerClient engine;
+    private final AtomicReference<@Nullable Cidr> range = new AtomicReference<>();
+    private final AtomicBoolean checked = new AtomicBoolean();
+
+    public DefaultBridgeNetwork(DockerClient engine) {
+        this.engine = engine;
+    }
+
+    @Override
+    public void useRange(Cidr podCidr) {
+        if (!podCidr.equals(range.getAndSet(podCidr))) {
+            checked.set(false);
+        }
+    }
+
+    @Override
+    public NetworkAssignment reserve() {
+        Cidr podCidr = range.get();
+        if (podCidr == null) {
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.NETWORK, "the node has no range of pod addresses yet");
+        }
+        if (!checked.get()) {
+            check(podCidr);
+            checked.set(true);
+        }
+        return new NetworkAssignment(NAME, null);
+    }
+
+    private void check(Cidr podCidr) {
+        Network bridge = engine.inspectNetworkCmd().withNetworkId(NAME).exec();
+        String subnet = DockerBridgeProvisioner.subnet(bridge);
+        if (!podCidr.toString().equals(subnet)) {
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.NETWORK,
+                    ("the engine's default bridge has subnet %s, but the node's range is %s: start"
+                                    + " the engine with --bip=%s/%d, or use a shared network")
+                            .formatted(subnet, podCidr, podCidr.gateway(), podCidr.prefix()));
+        }
+    }
+
+    @Override
+    public void settle(NetworkAssignment placement) {
+        // the engine keeps the addresses
+    }
+
+    @Override
+    public void release(Ipv4 address) {
+        // the engine keeps the addresses
+    }
+
+    @Override
+    public void invalidate() {
+        checked.set(false);
+    }
+
+    /** The engine's own bridge stays. */
+    @Override
+    public void remove() {}
+}

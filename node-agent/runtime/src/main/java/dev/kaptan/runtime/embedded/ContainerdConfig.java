@@ -1,0 +1,116 @@
+package dev.kaptan.runtime.embedded;
+
+import dev.kaptan.runtime.builtin.BuiltInImage;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The text of containerd's configuration file (version 2, which releases 1.3 to 2.x read). Pure.
+ *
+ * @param snapshotter keeps the layers of images and containers
+ */
+record ContainerdConfig(
+        EngineDirectoryLayout files, EngineBinaries programs, List<String> nodes, Snapshotter snapshotter) {
+
+    /** How layers are put together: mounted over each other, or copied where that is impossible. */
+    enum Snapshotter {
+        OVERLAYFS("overlayfs"),
+        NATIVE("native");
+
+        private final String plugin;
+
+        Snapshotter(String plugin) {
+            this.plugin = plugin;
+        }
+    }
+
+    /**
+     * Every node has a runtime handler of its name, because the network of a sandbox hangs on its
+     * handler. Negative OOM scores are only left out where the host refuses them.
+     */
+    String text() {
+        return """
+        version = 2
+        root = %s
+        state = %s
+        disabled_plugins = [%s]
+
+        [grpc]
+        address = %s
+
+        [plugins."io.containerd.internal.v1.opt"]
+        path = %s
+
+        [plugins."io.containerd.grpc.v1.cri"]
+        sandbox_image = "%s"
+        restrict_oom_score_adj = true
+        disable_hugetlb_controller = false
+        netns_mounts_under_state_dir = true
+        stream_server_address = "127.0.0.1"
+        stream_server_port = "0"
+
+        [plugins."io.containerd.grpc.v1.cri".cni]
+        bin_dir = %s
+        conf_dir = %s
+
+        [plugins."io.containerd.grpc.v1.cri".containerd]
+        snapshotter = "%s"
+        default_runtime_name = %s
+        %s\
+        """
+                .formatted(
+                        quoted(files.root()),
+                        quoted(files.state()),
+                        unused(),
+                        quoted(files.socket()),
+                        quoted(files.directory().resolve("opt")),
+                        BuiltInImage.PAUSE.reference(),
+                        quoted(programs.plugins()),
+                        quoted(files.network(nodes.getFirst())),
+                        snapshotter.plugin,
+                        quoted(nodes.getFirst()),
+                        nodes.stream().map(this::handler).collect(Collectors.joining()));
+    }
+
+    private String handler(String node) {
+        var table =
+                "[plugins.\"io.containerd.grpc.v1.cri\".containerd.runtimes.%s"
+                        .formatted(quoted(node));
+        return """
+
+        %s]
+        runtime_type = "io.containerd.runc.v2"
+        cni_conf_dir = %s
+
+        %s.options]
+        BinaryName = %s
+        Root = %s
+        """
+                .formatted(
+                        table,
+                        quoted(files.network(node)),
+                        table,
+                        quoted(programs.runc()),
+                        quoted(files.runc()));
+    }
+
+    private static String unused() {
+        return List.of(
+                        "io.containerd.snapshotter.v1.aufs",
+                        "io.containerd.snapshotter.v1.btrfs",
+                        "io.containerd.snapshotter.v1.devmapper",
+                        "io.containerd.snapshotter.v1.zfs",
+                        "io.containerd.nri.v1.nri",
+                        "io.containerd.tracing.processor.v1.otlp",
+                        "io.containerd.internal.v1.tracing")
+                .stream()
+                .map(ContainerdConfig::quoted)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** A basic string of TOML 1.0. */
+    private static String quoted(Object value) {
+        return '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+}

@@ -1,0 +1,79 @@
+package dev.kaptan.runtime.embedded;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.adapter.ProcessResult;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** What can keep an engine from running, each in one line that says what to do. */
+final class EngineSetupErrors {
+
+    private static final String DISK_FULL = "No space left on device";
+
+    private EngineSetupErrors() {}
+
+    static ContainerRuntimeException unavailable(String message) {
+        return ContainerRuntimeException.of(Kind.ENGINE_UNAVAILABLE, message);
+    }
+
+    static ContainerRuntimeException notFetched(PackageSet packages, ProcessResult apt, Path directory) {
+        return isDiskFull(apt)
+                ? diskFull(directory)
+                : unavailable(
+                        "%s cannot be fetched from the package mirror (%s): it is tried again until the mirror answers"
+                                .formatted(packages.description(), apt.reason()));
+    }
+
+    static ContainerRuntimeException notFetched(ReleaseArchive archive, IOException e, Path directory) {
+        return isDiskFull(e)
+                ? diskFull(directory)
+                : ContainerRuntimeException.of(
+                        Kind.ENGINE_UNAVAILABLE,
+                        "the container engine cannot be fetched from %s: %s"
+                                .formatted(archive.address(), words(e)),
+                        e);
+    }
+
+    static void requireUnpacked(ProcessResult unpacking, Path directory) {
+        if (!unpacking.succeeded()) {
+            throw isDiskFull(unpacking)
+                    ? diskFull(directory)
+                    : unavailable("the container engine cannot be unpacked: " + unpacking.reason());
+        }
+    }
+
+    static ContainerRuntimeException of(IOException e, Path directory) {
+        return isDiskFull(e)
+                ? diskFull(directory)
+                : ContainerRuntimeException.of(
+                        Kind.ENGINE_UNAVAILABLE,
+                        "the container engine cannot be set up in %s: %s"
+                                .formatted(directory, words(e)),
+                        e);
+    }
+
+    private static boolean isDiskFull(IOException e) {
+        return words(e).contains(DISK_FULL);
+    }
+
+    private static boolean isDiskFull(ProcessResult execution) {
+        return execution.lines().stream()
+                .anyMatch(line -> line.contains(DISK_FULL) || line.contains("enough free space"));
+    }
+
+    static ContainerRuntimeException diskFull(Path directory) {
+        return unavailable(
+                "the disk of %s is full, and a container engine needs 200 MB: free some space, or choose another --data-dir"
+                        .formatted(directory));
+    }
+
+    /** Many exceptions of the file system say only which file it was. */
+    static String words(IOException e) {
+        var message = e.getMessage();
+        return message == null
+                ? e.getClass().getSimpleName()
+                : e.getClass().getSimpleName() + " " + message;
+    }
+}

@@ -1,0 +1,226 @@
+package dev.kaptan.runtime.embedded;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.runtime.host.FileTrees;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Finds and installs newer versions of the packages that Kaptan fetched: the embedded engine and
+ * the {@link NetworkTools}. Programs that are installed on the host are left to its package
+ * manager.
+ */
+public final class EngineUpdater {
+
+    private static final Path HOST_LISTS = Path.of("/var/lib/apt/lists");
+
+    /** Longer than a running cluster takes to notice that its containerd has ended. */
+    private static final Duration KEEPER_GRACE = Duration.ofSeconds(5);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final Path directory;
+    private final PackageDirectory engine;
+    private final NetworkTools tools;
+    private final List<String> aptSettings;
+
+    /**
+     * Changes nothing yet.
+     *
+     * @param directory the engine directory of a cluster, which need not exist
+     */
+    public EngineUpdater(Path directory) {
+        this(directory, new NetworkTools(NetworkTools.directory(directory)), List.of());
+    }
+
+    EngineUpdater(Path directory, NetworkTools tools, List<String> aptSettings) {
+        this.directory = directory;
+        this.engine = new PackageDirectory(directory.resolve(EngineDirectoryLayout.PROGRAMS));
+        this.tools = tools;
+        this.aptSettings = aptSettings;
+    }
+
+    private List<PackageDirectory> fetched() throws IOException {
+        var fetched = new ArrayList<PackageDirectory>();
+        for (var each : List.of(engine, tools.packages())) {
+            if (!each.versions().isEmpty()) {
+                fetched.add(each);
+            }
+        }
+        return fetched;
+    }
+
+    /** Whether Kaptan has fetched any package for this cluster. */
+    public boolean hasPackages() throws IOException {
+        return !fetched().isEmpty();
+    }
+
+    /** The result of the last check, each as {@code NAME VERSION}. Runs no program. */
+    public List<String> available() throws IOException {
+        var newer = new TreeMap<String, String>();
+        for (var each : fetched()) {
+            newer.putAll(each.newer());
+        }
+        return describe(newer);
+    }
+
+    private static List<String> describe(Map<String, String> versions) {
+        return versions.entrySet().stream()
+                .map(each -> each.getKey() + " " + each.getValue())
+                .toList();
+    }
+
+    /** Whether the host's package lists have changed since the last check. */
+    public boolean isCheckDue() throws IOException {
+        for (var each : Files.isDirectory(HOST_LISTS) ? fetched() : List.<PackageDirectory>of()) {
+            if (each.lastChecked().isBefore(Files.getLastModifiedTime(HOST_LISTS).toInstant())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Compares the fetched packages with the host's package lists, without using the network.
+     *
+     * @return false if the lists do not know the packages
+     */
+    public boolean check() throws IOException {
+        boolean known = true;
+        for (var each : fetched()) {
+            known &= check(each, new AptPackageFetcher(each.downloads(), step -> {}, aptSettings));
+        }
+        return known;
+    }
+
+    private static boolean check(PackageDirectory packages, AptPackageFetcher apt) throws IOException {
+        var versions = packages.versions();
+        var candidates = apt.candidates(versions.keySet());
+        var newer = new TreeMap<>(packages.newer());
+        candidates.forEach((name, candidate) -> {
+            if (AptPackageFetcher.isOlder(versions.getOrDefault(name, candidate), candidate)) {
+                newer.put(name, candidate);
+            }
+        });
+        packages.recordNewer(newer);
+        return !candidates.isEmpty();
+    }
+
+    /**
+     * Installs newer packages and restarts containerd. Containers keep running: they are children of their shims. If the new containerd does not start, the previous programs are restored.
+     * @param progress is told of each step that takes long
+     * @return what was updated, each as {@code NAME VERSION}
+     * @throws ContainerRuntimeException with one line that says what failed
+     */
+    public List<String> update(Consumer<String> progress) throws IOException, InterruptedException {
+        var work = directory.resolve(EngineDirectoryLayout.UPDATE);
+        try (var _ = DirectoryLock.acquire(work)) {
+            var apt = new AptPackageFetcher(work, progress, aptSettings);
+            var refresh = apt.refreshLists();
+            for (var each : fetched()) {
+                check(each, apt);
+            }
+            var newer = available();
+            // One broken source fails the refresh, but the host's own lists may still do.
+            if (!refresh.succeeded() && newer.isEmpty()) {
+                throw EngineSetupErrors.unavailable(
+                        "the package lists cannot be fetched: " + refresh.reason());
+            }
+            updateTools(apt);
+            updateEngine(apt, progress);
+            return newer;
+        } finally {
+            FileTrees.delete(work.resolve("archives"));
+            FileTrees.delete(work.resolve("lists"));
+        }
+    }
+
+    private void updateTools(AptPackageFetcher apt) throws IOException, InterruptedException {
+        if (!tools.packages().newer().isEmpty()) {
+            try (var _ = DirectoryLock.acquire(NetworkTools.directory(directory))) {
+                tools.install(apt);
+            }
+        }
+    }
+
+    private void updateEngine(AptPackageFetcher apt, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        if (engine.newer().isEmpty()) {
+            return;
+        }
+        try {
+            boolean withIptables = Files.exists(engine.path().resolve("bin/iptables"));
+            apt.unpackEngine(withIptables, engine.stage(), engine.path());
+            requireRunnable(programs(engine.staging()));
+            try (var _ = DirectoryLock.acquire(directory)) {
+                engine.swap();
+            }
+            restart(progress);
+            engine.cleanUp();
+        } finally {
+            FileTrees.delete(engine.staging());
+        }
+    }
+
+    private static EngineBinaries programs(Path below) {
+        return EngineBinaries.below(below)
+                .orElseThrow(() ->
+                        EngineSetupErrors.unavailable(
+                                "the new packages lack a program of the engine; nothing was"
+                                        + " changed"));
+    }
+
+    private static void requireRunnable(EngineBinaries programs) {
+        Stream.of(programs.containerd(), programs.runc())
+                .map(program -> ProcessResult.of(program.toString(), "--version"))
+                .filter(run -> !run.succeeded())
+                .findFirst()
+                .ifPresent(run -> {
+                    throw EngineSetupErrors.unavailable(
+                            "the new engine does not run on this host, so the current one stays: "
+                                    + run.reason());
+                });
+    }
+
+    /** A running cluster restarts containerd itself, which keeps it in the cluster's cgroup. */
+    private void restart(Consumer<String> progress) throws IOException, InterruptedException {
+        var process = new ContainerdProcess(new EngineDirectoryLayout(directory));
+        var running = process.find();
+        if (running.isEmpty()) {
+            return;
+        }
+        progress.accept("restarting containerd; containers keep running");
+        var environment = ContainerdProcess.environment(running.get());
+        process.stop();
+        long deadline = System.nanoTime() + KEEPER_GRACE.toNanos();
+        while (!process.answers() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(POLL);
+        }
+        try (var _ = DirectoryLock.acquire(directory)) {
+            if (!process.answers()) {
+                startOrRollBack(process, environment);
+            }
+        }
+    }
+
+    private void startOrRollBack(ContainerdProcess process, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        try {
+            process.start(programs(engine.path()), environment);
+        } catch (ContainerRuntimeException failure) {
+            engine.rollBack();
+            process.start(programs(engine.path()), environment);
+            throw EngineSetupErrors.unavailable("the previous engine was restored: " + failure.getMessage());
+        }
+    }
+}

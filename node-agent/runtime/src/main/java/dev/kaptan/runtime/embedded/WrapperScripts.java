@@ -1,0 +1,58 @@
+package dev.kaptan.runtime.embedded;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
+
+/** Writes scripts that run unpacked programs, whose libraries are not where the linker looks. */
+final class WrapperScripts {
+
+    private static final String SCRIPT =
+            """
+            #!/bin/sh
+            root='%s'
+            libraries=
+            for folder in "$root"/usr/lib/*-linux-* "$root"/lib/*-linux-*; do libraries=$folder${libraries:+:}$libraries; done
+            for extensions in "$root"/usr/lib/*/xtables; do [ ! -d "$extensions" ] || export XTABLES_LIBDIR="$extensions"; done
+            LD_LIBRARY_PATH=$libraries exec "$root/%s"%s "$@"
+            """;
+
+    private WrapperScripts() {}
+
+    /**
+     * Writes or replaces a script, atomically.
+     *
+     * @param script named as the program
+     * @param unpacked where the packages are now
+     * @param home where they will be when the script runs
+     */
+    static void write(Path script, Path unpacked, Path home) throws IOException {
+        var name = script.getFileName().toString();
+        // The package leaves the name iptables to the alternatives system.
+        boolean multiCall = name.equals(PackageSet.IPTABLES);
+        var file = multiCall ? "xtables-nft-multi" : name;
+        var program =
+                Stream.of("usr/sbin/", "usr/bin/", "sbin/", "bin/")
+                        .map(folder -> folder + file)
+                        .filter(each ->
+                                Files.isRegularFile(
+                                        unpacked.resolve(each), LinkOption.NOFOLLOW_LINKS))
+                        .findFirst()
+                        .orElseThrow(
+                                () -> EngineSetupErrors.unavailable("the fetched packages lack " + file));
+        Files.createDirectories(script.resolveSibling(""));
+        var draft = script.resolveSibling(name + ".new");
+        Files.writeString(
+                draft,
+                SCRIPT.formatted(
+                        home.toString().replace("'", "'\\''"),
+                        program,
+                        multiCall ? " " + name : ""));
+        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.move(draft, script, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

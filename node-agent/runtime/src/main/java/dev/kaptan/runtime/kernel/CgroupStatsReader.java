@@ -1,0 +1,114 @@
+package dev.kaptan.runtime.kernel;
+
+import dev.kaptan.runtime.ContainerUsage;
+import dev.kaptan.runtime.ExtendedContainerStats;
+import static dev.kaptan.runtime.kernel.ControlGroup.number;
+import static dev.kaptan.runtime.kernel.ControlGroup.value;
+
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/**
+ * Reads the kernel's accounting, v1 and v2 ({@code cgroup-v1/memory.rst}, {@code cgroup-v2.rst} of
+ * the kernel's documentation).
+ */
+public final class CgroupStatsReader {
+
+    private final Path proc;
+    private final Path root;
+    private final DiskIoStatsReader disks;
+
+    /**
+     * @param proc {@code /proc}
+     * @param sys {@code /sys}
+     */
+    public CgroupStatsReader(Path proc, Path sys) {
+        this.proc = proc;
+        this.root = sys.resolve("fs/cgroup");
+        this.disks = new DiskIoStatsReader(sys.resolve("dev/block"));
+    }
+
+    /** Those of this machine. */
+    public static CgroupStatsReader ofHost() {
+        return new CgroupStatsReader(Path.of("/proc"), Path.of("/sys"));
+    }
+
+    /**
+     * Null where the files, or the processes of the host, are not seen.
+     *
+     * @param pid of a process of the container
+     */
+    public @Nullable ContainerUsage usage(long pid, String containerId, Instant at) {
+        try {
+            var group = group(pid, containerId);
+            if (group == null) {
+                return null;
+            }
+            return group.isUnified() ? version2(group, at) : version1(group, at);
+        } catch (IOException e) {
+            return null; // it ended meanwhile, or these are not the host's files
+        }
+    }
+
+    /** As {@link #usage}. */
+    public @Nullable ExtendedContainerStats details(long pid, String containerId) {
+        try {
+            var group = group(pid, containerId);
+            if (group == null) {
+                return null;
+            }
+            var memory = group.directory("memory");
+            var stat = Files.readString(memory.resolve("memory.stat"));
+            boolean unified = group.isUnified();
+            var swap = unified ? ControlGroup.text(memory.resolve("memory.swap.current")) : "";
+            return new ExtendedContainerStats(
+                    value(stat, unified ? "file" : "total_cache"),
+                    unified
+                            ? Long.parseLong(swap.isEmpty() ? "0" : swap.strip())
+                            : ControlGroup.valueOrZero(stat, "total_swap"),
+                    CpuThrottlingReader.throttling(group),
+                    disks.of(group),
+                    NetworkStatsReader.of(Files.readString(proc.resolve(pid + "/net/dev"))));
+        } catch (IOException e) {
+            return null; // likewise
+        }
+    }
+
+    private @Nullable ControlGroup group(long pid, String containerId) throws IOException {
+        var memberships = Files.readString(proc.resolve(pid + "/cgroup"));
+        return memberships.contains(containerId) ? new ControlGroup(root, memberships) : null;
+    }
+
+    private static ContainerUsage version1(ControlGroup group, Instant at) throws IOException {
+        Path memory = group.directory("memory");
+        String stat = Files.readString(memory.resolve("memory.stat"));
+        return usage(
+                at,
+                number(group.directory("cpuacct").resolve("cpuacct.usage")),
+                number(memory.resolve("memory.usage_in_bytes")),
+                value(stat, "total_inactive_file"),
+                value(stat, "total_rss"));
+    }
+
+    private static ContainerUsage version2(ControlGroup group, Instant at) throws IOException {
+        Path directory = group.directory("memory");
+        String stat = Files.readString(directory.resolve("memory.stat"));
+        String cpu = Files.readString(directory.resolve("cpu.stat"));
+        return usage(
+                at,
+                value(cpu, "usage_usec") * 1000,
+                number(directory.resolve("memory.current")),
+                value(stat, "inactive_file"),
+                value(stat, "anon"));
+    }
+
+    private static ContainerUsage usage(
+            Instant at, long cpuNanos, long memory, long inactive, long rss) {
+        return new ContainerUsage(at, cpuNanos, Math.max(0, memory - inactive), rss);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.kaptan.runtime.memory;
+
+import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.ContainerResources;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.ContainerState;
+import dev.kaptan.runtime.ContainerState.Created;
+import dev.kaptan.runtime.ContainerState.ExitCause;
+import dev.kaptan.runtime.ContainerState.Exited;
+import dev.kaptan.runtime.ContainerState.Running;
+
+import java.time.Instant;
+
+/** A container and what it does; immutable. */
+record InMemoryContainer(
+        String id,
+        String sandboxId,
+        ContainerSpec spec,
+        SimulatedBehavior behaviour,
+        Instant createdAt,
+        ContainerState state) {
+
+    Container view() {
+        return new Container(
+                id,
+                sandboxId,
+                spec.pod(),
+                spec.name(),
+                spec.attempt(),
+                spec.imageId(),
+                spec.imageReference(),
+                state,
+                spec.labels(),
+                createdAt);
+    }
+
+    boolean isRunning() {
+        return state instanceof Running;
+    }
+
+    InMemoryContainer started(Instant now) {
+        if (!(state instanceof Created)) {
+            return this;
+        }
+        String failure = behaviour.startFailure();
+        return failure == null
+                ? with(new Running(now))
+                : with(new Exited(now, now, behaviour.exitCode(), ExitCause.START_FAILED, failure));
+    }
+
+    /** Asked to stop: it goes, or is killed. */
+    InMemoryContainer stopped(Instant now) {
+        return ended(now, behaviour.heedsStopSignal() ? 0 : 137, ExitCause.ENDED);
+    }
+
+    InMemoryContainer ended(Instant now, int exitCode, ExitCause cause) {
+        return state instanceof Running(Instant startedAt)
+                ? with(new Exited(startedAt, now, exitCode, cause, ""))
+                : this;
+    }
+
+    /** Ends it if its lifetime is over. */
+    InMemoryContainer asOf(Instant now) {
+        if (behaviour.lifetime() != null && state instanceof Running(Instant startedAt)) {
+            Instant end = startedAt.plus(behaviour.lifetime());
+            return end.isAfter(now) ? this : ended(end, behaviour.exitCode(), behaviour.cause());
+        }
+        return this;
+    }
+
+    InMemoryContainer resized(ContainerResources resources) {
+        return new InMemoryContainer(
+                id, sandboxId, spec.with(resources), behaviour, createdAt, state);
+    }
+
+    private InMemoryContainer with(ContainerState next) {
+        return new InMemoryContainer(id, sandboxId, spec, behaviour, createdAt, next);
+    }
+}

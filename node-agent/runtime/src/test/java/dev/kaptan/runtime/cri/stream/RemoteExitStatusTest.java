@@ -1,0 +1,52 @@
+package dev.kaptan.runtime.cri.stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+
+class RemoteExitStatusTest {
+
+    @Test
+    void readsTheExitCodeAmongTheCauses() throws IOException {
+        assertThat(parse("{\"status\":\"Success\"}")).isEqualTo(new RemoteExitStatus(0, ""));
+        assertThat(
+                        parse(
+                                """
+                                {"status":"Failure","message":"command terminated with exit code 7",
+                                 "reason":"NonZeroExitCode",
+                                 "details":{"causes":[{"reason":"ExitCode","message":"7"}]}}
+                                """))
+                .isEqualTo(new RemoteExitStatus(7, ""));
+    }
+
+    @Test
+    void hasNoExitCodeWhereThereWasNoCommand() throws IOException {
+        assertThat(parse("{\"status\":\"Failure\",\"message\":\"container not running\"}"))
+                .isEqualTo(new RemoteExitStatus(null, "container not running"));
+        assertThat(parse("").exitCode()).isNull();
+    }
+
+    private static RemoteExitStatus parse(String json) throws IOException {
+        return RemoteExitStatus.parse(json.getBytes(UTF_8));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "exec: \"/none\": stat /none: no such file or directory: unknown | 127",
+                "exec: \"none\": executable file not found in $PATH: unknown | 127",
+                "executable file `none` not found in $PATH: No such file or directory | 127",
+                "exec: \"/etc/passwd\": permission denied: unknown | 126",
+                "container is in CONTAINER_EXITED state |"
+            })
+    void knowsWhyARuntimeCannotStartACommand(String words, Integer exitCode) {
+        assertThat(ExecStartErrors.exitCode(words)).isEqualTo(exitCode);
+    }
+}

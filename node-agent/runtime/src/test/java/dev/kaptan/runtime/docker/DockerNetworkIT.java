@@ -1,0 +1,169 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.Eventually;
+import dev.kaptan.runtime.Sandbox;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.TestServers;
+import dev.kaptan.runtime.TestSpecs;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.github.dockerjava.api.model.Network;
+
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Nodes on one engine, and their network. */
+class DockerNetworkIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private DockerTestNode node;
+    private DockerRuntime runtime;
+
+    @BeforeEach
+    void open() {
+        node = DockerTestNode.create();
+        runtime = node.open();
+    }
+
+    @AfterEach
+    void close() {
+        if (node != null) {
+            runtime.close();
+            node.close();
+        }
+    }
+
+    @Test
+    void usesAddressesAgainOnlyWhenTheirSandboxesAreGone() {
+        runtime.updatePodCidr(node.podCidr(0).replace("/24", "/29"));
+        List<String> ids = new ArrayList<>();
+        Set<String> addresses = new HashSet<>();
+        for (int i = 0; i < 5; i++) {
+            ids.add(runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("full-" + i), 0)));
+        }
+        runtime.sandboxes().forEach(sandbox -> addresses.add(sandbox.ip()));
+        var oneMore = SandboxSpec.plain(TestSpecs.pod("one-more"), 0);
+        assertThatThrownBy(() -> runtime.runSandbox(oneMore))
+                .isInstanceOf(ContainerRuntimeException.class)
+                .hasMessageStartingWith("no free pod address is left in ");
+        runtime.stopSandbox(ids.get(2));
+        runtime.runSandbox(oneMore);
+        assertThat(runtime.sandboxes().stream().map(Sandbox::ip).filter(addresses::contains))
+                .doesNotHaveDuplicates()
+                .hasSize(5);
+        new ContainerRemover(node.engine).remove(ids.get(0));
+        runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("last"), 0));
+    }
+
+    @Test
+    void passesOverTheAddressesOfStrangersOnTheNetwork() {
+        runtime.updatePodCidr(node.podCidr(0));
+        runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("mine"), 0));
+        try (var stranger =
+                DockerRuntime.of(node.settings(node.name() + "-b", DockerTestNode.DOCKER_HOST))) {
+            stranger.updatePodCidr(node.podCidr(0));
+            for (int i = 0; i < 3; i++) {
+                stranger.runSandbox(SandboxSpec.plain(TestSpecs.pod("stranger-" + i), 0));
+            }
+            runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("mine-too"), 0));
+            List<Sandbox> all = new ArrayList<>(stranger.sandboxes());
+            all.addAll(runtime.sandboxes());
+            assertThat(all).extracting(Sandbox::ip).doesNotHaveDuplicates().hasSize(5);
+        }
+    }
+
+    @Test
+    void removesTheNetworkOnceNoContainerUsesIt() {
+        runtime.updatePodCidr(node.podCidr(0));
+        String sandbox = runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("last"), 0));
+        runtime.removeNetwork();
+        assertThat(networks()).hasSize(1);
+        runtime.stopSandbox(sandbox);
+        runtime.removeNetwork();
+        assertThat(networks()).isEmpty();
+        runtime.removeNetwork();
+        runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("next"), 0));
+    }
+
+    @Test
+    void leavesANetworkAloneThatOthersMade() {
+        makeNetwork(node.name(), node.clusterCidr());
+        runtime.removeNetwork();
+        assertThat(networks()).hasSize(1);
+    }
+
+    private List<Network> networks() {
+        return node.engine.commands().listNetworksCmd().withNameFilter(node.name()).exec();
+    }
+
+    @Test
+    void refusesANetworkWithOtherSettings() {
+        makeNetwork(node.name(), node.clusterCidr().replace("/20", "/21"));
+        runtime.updatePodCidr(node.podCidr(0));
+        assertNetworkFailure("exists with driver bridge and subnet");
+    }
+
+    @Test
+    void saysThatItsSubnetBelongsToAnotherNetwork() {
+        makeNetwork(node.name() + "-other", node.clusterCidr());
+        runtime.updatePodCidr(node.podCidr(0));
+        assertNetworkFailure("another network may have these addresses");
+    }
+
+    @Test
+    void refusesARangeOutsideOfTheNetwork() {
+        assertThatThrownBy(() -> runtime.updatePodCidr("192.0.2.0/24"))
+                .isInstanceOf(ContainerRuntimeException.class)
+                .hasMessageContaining("is not a part of " + node.clusterCidr());
+    }
+
+    @Test
+    void livesOnTheDefaultBridgeOfAnEngineOfItsOwn() throws InterruptedException {
+        var bridge = node.engine.commands().inspectNetworkCmd().withNetworkId("bridge").exec();
+        try (var own = DockerRuntime.of(node.onOwnBridge())) {
+            own.updatePodCidr("192.0.2.0/24");
+            var spec = SandboxSpec.plain(TestSpecs.pod("own"), 0);
+            assertThatThrownBy(() -> own.runSandbox(spec))
+                    .isInstanceOf(ContainerRuntimeException.class)
+                    .hasMessageContaining("start the engine with --bip=192.0.2.1/24");
+            own.updatePodCidr(bridge.getIpam().getConfig().getFirst().getSubnet());
+            TestServers.start(own, spec, TestServers.WEB);
+            String address = own.sandboxes().getFirst().ip();
+            Eventually.within(PATIENCE, "host reaches pod", () -> TestServers.connects(address, 8080));
+            own.stopSandbox(own.sandboxes().getFirst().id());
+            assertThat(own.sandboxes().getFirst().ip()).isNull();
+        }
+    }
+
+    private void makeNetwork(String name, String subnet) {
+        node.engine
+                .commands()
+                .createNetworkCmd()
+                .withName(name)
+                .withIpam(
+                        new Network.Ipam().withConfig(new Network.Ipam.Config().withSubnet(subnet)))
+                .exec();
+    }
+
+    private void assertNetworkFailure(String words) {
+        var spec = SandboxSpec.plain(TestSpecs.pod("unlucky"), 0);
+        assertThatThrownBy(() -> runtime.runSandbox(spec))
+                .isInstanceOfSatisfying(
+                        ContainerRuntimeException.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(Kind.NETWORK))
+                .hasMessageContaining(words);
+        assertThat(runtime.sandboxes()).isEmpty();
+    }
+}

@@ -1,0 +1,126 @@
+package dev.kaptan.runtime.docker;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.NodeUnderTest;
+import dev.kaptan.runtime.TestSpecs;
+import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.runtime.docker.network.NetworkSettings;
+import dev.kaptan.runtime.http.EngineAddress;
+
+import org.junit.jupiter.api.Assumptions;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** A node with a name and a network of its own; leaves nothing behind in the engine. */
+public final class DockerTestNode implements NodeUnderTest {
+
+    static final String DOCKER_HOST =
+            Objects.requireNonNullElse(System.getenv("DOCKER_HOST"), "unix:///var/run/docker.sock");
+
+    private final ScheduledExecutorService watchdog = Executors.newSingleThreadScheduledExecutor();
+    private final int number = ThreadLocalRandom.current().nextInt(40 * 16);
+    private final String name = "kaptan-it-" + number + "-" + ProcessHandle.current().pid();
+    final DockerEngineClient engine = DockerEngineClient.at(settings(), watchdog);
+
+    /** Skips the test, saying why, where there is no engine. */
+    public static DockerTestNode create() {
+        var node = new DockerTestNode();
+        try {
+            node.engine.commands().pingCmd().exec();
+        } catch (ContainerRuntimeException e) {
+            node.watchdog.shutdownNow();
+            Assumptions.abort("needs a container engine: " + e.getMessage());
+        }
+        return node;
+    }
+
+    String name() {
+        return name;
+    }
+
+    DockerSettings settings() {
+        return settings(name, DOCKER_HOST);
+    }
+
+    DockerSettings settings(String nodeName, String dockerHost) {
+        return new DockerSettings(
+                nodeName,
+                new EngineAddress(dockerHost),
+                new NetworkSettings.SharedNetwork(name, Cidr.parse(clusterCidr())),
+                LogRotation.kubelets(),
+                Duration.ofSeconds(60),
+                8,
+                4);
+    }
+
+    /** As if the engine belonged to this node alone. */
+    DockerSettings onOwnBridge() {
+        var shared = settings();
+        return new DockerSettings(
+                shared.node(),
+                shared.engine(),
+                new NetworkSettings.DefaultBridge(),
+                shared.logs(),
+                shared.callTimeout(),
+                shared.concurrentCalls(),
+                shared.concurrentStarts());
+    }
+
+    String clusterCidr() {
+        return "10.%d.%d.0/20".formatted(200 + number / 16, number % 16 * 16);
+    }
+
+    /** One of the ranges of {@link #clusterCidr}. */
+    String podCidr(int index) {
+        return "10.%d.%d.0/24".formatted(200 + number / 16, number % 16 * 16 + index);
+    }
+
+    @Override
+    public String podCidr() {
+        return podCidr(0);
+    }
+
+    @Override
+    public DockerRuntime open() {
+        var runtime = DockerRuntime.of(settings());
+        if (runtime.image(TestSpecs.BUSYBOX) == null) {
+            runtime.pullImage(TestSpecs.BUSYBOX, null);
+        }
+        return runtime;
+    }
+
+    /** Sandboxes last: Podman keeps them as long as others use their network. */
+    void removeContainersOf(String nodeName) {
+        engine
+                .commands()
+                .listContainersCmd()
+                .withShowAll(true)
+                .withLabelFilter(Map.of(RuntimeLabels.NODE, nodeName))
+                .exec()
+                .stream()
+                .sorted(
+                        Comparator.comparing(
+                                found -> "podsandbox".equals(found.getLabels().get(RuntimeLabels.TYPE))))
+                .forEach(container -> new ContainerRemover(engine).remove(container.getId()));
+    }
+
+    @Override
+    public void close() {
+        List.of(name, name + "-b").forEach(this::removeContainersOf);
+        engine.commands()
+                .listNetworksCmd()
+                .withNameFilter(name)
+                .exec()
+                .forEach(network -> engine.commands().removeNetworkCmd(network.getId()).exec());
+        watchdog.shutdownNow();
+    }
+}

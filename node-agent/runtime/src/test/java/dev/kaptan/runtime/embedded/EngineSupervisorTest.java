@@ -1,0 +1,40 @@
+package dev.kaptan.runtime.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+class EngineSupervisorTest {
+
+    @TempDir Path directory;
+
+    /** Without another attempt the node would wait for its engine until the next start. */
+    @Test
+    void triesAgainWhateverWentWrongAndSaysIt() throws Exception {
+        var attempts = new CountDownLatch(3);
+        var archive = new ReleaseArchive(URI.create("file:///none/engine.tar"), "0".repeat(64));
+        var engine =
+                new EmbeddedEngine(
+                        EngineSettings.of(directory, List.of("a")).withArchives(List.of(archive)));
+        try (var keeper =
+                EngineSupervisor.start(
+                        engine,
+                        step -> {
+                            attempts.countDown();
+                            throw new IllegalStateException("unexpected");
+                        },
+                        Duration.ofMillis(1))) {
+            keeper.awaitFirstAttempt();
+            assertThat(attempts.await(1, TimeUnit.MINUTES)).isTrue();
+        }
+        assertThat(EmbeddedEngine.waitsFor(directory)).isNotNull();
+    }
+}

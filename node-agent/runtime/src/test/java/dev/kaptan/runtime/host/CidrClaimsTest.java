@@ -1,0 +1,59 @@
+package dev.kaptan.runtime.host;
+
+import dev.kaptan.runtime.address.Cidr;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+class CidrClaimsTest {
+
+    private static final List<Cidr> CANDIDATES =
+            ranges("10.244.0.0/16", "10.245.0.0/16", "10.246.0.0/16");
+
+    @TempDir Path directory;
+
+    private static List<Cidr> ranges(String... texts) {
+        return Stream.of(texts).map(Cidr::parse).toList();
+    }
+
+    private static @Nullable Cidr free(String... taken) {
+        return CidrClaims.firstFree(CANDIDATES, ranges(taken));
+    }
+
+    @Test
+    void theFirstIsFreeUnlessSomethingUsesAPartOrAllOfIt() {
+        assertThat(free("172.17.0.0/16")).hasToString("10.244.0.0/16");
+        assertThat(free("10.244.3.0/24", "10.245.0.0/16")).hasToString("10.246.0.0/16");
+        assertThat(free("10.0.0.0/8")).isNull();
+    }
+
+    @Test
+    void eachOwnerHasARangeUntilAllAreTaken() throws Exception {
+        var claims = new CidrClaims(directory.resolve("claims"));
+        for (var candidate : CANDIDATES) {
+            var owner = Files.createDirectory(directory.resolve("of-" + candidate.first()));
+            assertThat(claims.takeFirst(CANDIDATES, List.of(), owner)).isEqualTo(candidate);
+        }
+        assertThat(claims.takeFirst(CANDIDATES, List.of(), directory.resolve("late"))).isNull();
+    }
+
+    @Test
+    void aRangeIsNotReleasedByAnotherOwner() throws Exception {
+        var claims = new CidrClaims(directory.resolve("claims"));
+        var range = CANDIDATES.getFirst();
+        var owner = Files.createDirectory(directory.resolve("owner"));
+        assertThat(claims.take(range, owner)).isTrue();
+        claims.release(range, directory.resolve("other"));
+        assertThat(claims.take(range, directory.resolve("other"))).isFalse();
+        claims.release(range, owner);
+        assertThat(claims.take(range, directory.resolve("other"))).isTrue();
+    }
+}

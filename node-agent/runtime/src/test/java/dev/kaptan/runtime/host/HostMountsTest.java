@@ -1,0 +1,66 @@
+package dev.kaptan.runtime.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+class HostMountsTest {
+
+    @TempDir Path directory;
+
+    @Test
+    void findsMountsBelowADirectoryThatIsReachedByALink() throws Exception {
+        var users = Files.createDirectory(directory.resolve("users"));
+        Files.writeString(users.resolve("file"), "precious");
+        var target = Files.createDirectories(directory.resolve("data/part"));
+        var link = Files.createSymbolicLink(directory.resolve("link"), Path.of("data"));
+        assumeThat(HostMounts.mount("--bind", users.toString(), target.toString())).isNull();
+        try {
+            assertThat(HostMounts.has(link.resolve("part"))).isTrue();
+            HostMounts.removeBelow(link);
+            assertThat(target).isEmptyDirectory();
+        } finally {
+            HostMounts.removeBelow(directory.toRealPath());
+        }
+    }
+
+    /** As a container of a CSI driver sees the directory: what it mounts is to be seen here. */
+    @Test
+    void sharesADirectoryWithContainersThatMountThere() throws Exception {
+        var shared = Files.createDirectory(directory.resolve("shared"));
+        var users = Files.createDirectory(directory.resolve("users"));
+        var target = Files.createDirectory(shared.resolve("part"));
+        assumeThat(HostMounts.share(shared)).isNull();
+        try {
+            var container =
+                    new ProcessBuilder(
+                                    "unshare",
+                                    "--mount",
+                                    "--propagation",
+                                    "unchanged",
+                                    "mount",
+                                    "--bind",
+                                    users.toString(),
+                                    target.toString())
+                            .inheritIO()
+                            .start();
+            assertThat(container.waitFor()).isZero();
+            assertThat(HostMounts.has(target)).isTrue();
+            HostMounts.removeBelow(target);
+            assertThat(HostMounts.share(shared)).isNull();
+            var place = " " + shared.toRealPath() + " ";
+            try (var mounts = Files.lines(Path.of("/proc/self/mounts"))) {
+                assertThat(mounts.filter(line -> line.contains(place)))
+                        .as("made once, or not at all where the host shares it already")
+                        .hasSizeLessThanOrEqualTo(1);
+            }
+        } finally {
+            HostMounts.removeBelow(directory.toRealPath());
+        }
+    }
+}

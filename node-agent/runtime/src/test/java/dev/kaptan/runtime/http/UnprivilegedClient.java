@@ -1,0 +1,92 @@
+package dev.kaptan.runtime.http;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.adapter.ProcessResult;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.github.dockerjava.transport.DockerHttpClient;
+
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+import java.io.File;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+
+/** A process of a user who is in no group, and calls an engine. */
+final class UnprivilegedClient {
+
+    private static final String NOBODY = "65534";
+
+    private UnprivilegedClient() {}
+
+    /**
+     * Returns what the user is told.
+     *
+     * @param folder that everybody may read; gets copies of the classes, which may lie elsewhere
+     */
+    static String asks(Path folder, Path socket) throws Exception {
+        var classes = new ArrayList<String>();
+        for (var type :
+                List.of(
+                        UnprivilegedClient.class,
+                        EngineHttpClient.class,
+                        DockerHttpClient.class,
+                        JsonMapper.class,
+                        JsonFactory.class,
+                        JsonProperty.class,
+                        Nullable.class,
+                        Logger.class)) {
+            var source = Path.of(URI.create(place(type)));
+            var copy = folder.resolve("classes-" + classes.size());
+            ProcessResult.of("cp", "-r", source.toString(), copy.toString());
+            ProcessResult.of("chmod", "-R", "a+rX", copy.toString());
+            classes.add(copy.toString());
+        }
+        var version = java("-version");
+        assumeThat(version.succeeded()).as("another user can be had: %s", version).isTrue();
+        var path = String.join(File.pathSeparator, classes);
+        var asked = java("-cp", path, UnprivilegedClient.class.getName(), socket.toString());
+        assertThat(asked.succeeded()).as(asked.toString()).isTrue();
+        return asked.lines().getLast();
+    }
+
+    private static ProcessResult java(String... arguments) {
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                "setpriv",
+                                "--reuid=" + NOBODY,
+                                "--regid=" + NOBODY,
+                                "--clear-groups",
+                                Path.of(System.getProperty("java.home"), "bin/java").toString()));
+        command.addAll(List.of(arguments));
+        return ProcessResult.of(command.toArray(String[]::new));
+    }
+
+    private static String place(Class<?> type) {
+        return type.getProtectionDomain().getCodeSource().getLocation().toString();
+    }
+
+    public static void main(String[] arguments) {
+        var watchdog = Executors.newSingleThreadScheduledExecutor();
+        var address = new EngineAddress("unix://" + arguments[0]);
+        try (var http = new EngineHttpClient(address, Duration.ofSeconds(30), 1, watchdog)) {
+            http.call("GET", "/info", null);
+            System.out.println("it answers");
+        } catch (ContainerRuntimeException failure) {
+            System.out.println(failure.getMessage());
+        } finally {
+            watchdog.shutdownNow();
+        }
+    }
+}

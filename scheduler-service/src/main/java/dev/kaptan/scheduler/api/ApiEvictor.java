@@ -1,0 +1,75 @@
+package dev.kaptan.scheduler.api;
+
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.event.EventType;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.scheduler.loop.Evictor;
+import dev.kaptan.scheduler.model.PodId;
+import dev.kaptan.scheduler.model.PodInfo;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Deletes the victims of a preemption. The condition {@code DisruptionTarget} tells their
+ * controllers first that they do not end by themselves (KEP-3329); an Event names the preempting
+ * Pod.
+ */
+public final class ApiEvictor implements Evictor {
+
+    private final KubernetesClient client;
+    private final ApiRequests requests;
+    private final EventRecorder events;
+    private final InstantSource clock;
+
+    public ApiEvictor(KubernetesClient client, EventRecorder events, InstantSource clock) {
+        this.client = client;
+        this.requests = new ApiRequests(client);
+        this.events = events;
+        this.clock = clock;
+    }
+
+    @Override
+    public void evict(PodInfo victim, PodInfo preemptor) {
+        PodId name = victim.name();
+        String path = "/api/v1/namespaces/" + name.namespace() + "/pods/" + name.name();
+        requests.send(
+                "PATCH",
+                path + "/status",
+                "application/strategic-merge-patch+json",
+                client.getKubernetesSerialization().asJson(mark(name, preemptor)));
+        var onlyThatOne = Map.of("preconditions", Map.of("uid", name.uid()));
+        requests.send(
+                "DELETE",
+                path,
+                "application/json",
+                client.getKubernetesSerialization().asJson(onlyThatOne));
+        String message = "Preempted by pod " + preemptor.uid() + " on node " + victim.nodeName();
+        events.record(ApiReporter.reference(name), EventType.NORMAL, "Preempted", message);
+    }
+
+    private Map<String, Object> mark(PodId name, PodInfo preemptor) {
+        var condition =
+                Map.of(
+                        "type",
+                        "DisruptionTarget",
+                        "status",
+                        "True",
+                        "reason",
+                        "PreemptionByScheduler",
+                        "message",
+                        preemptor.schedulerName()
+                                + ": preempting to accommodate a higher priority pod",
+                        "lastTransitionTime",
+                        ApiTimestamps.seconds(clock.instant()));
+        // The uid keeps the patch from a namesake that came after.
+        return Map.of(
+                "metadata",
+                Map.of("uid", name.uid()),
+                "status",
+                Map.of("conditions", List.of(condition)));
+    }
+}

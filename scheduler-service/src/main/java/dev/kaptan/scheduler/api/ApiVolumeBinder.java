@@ -1,0 +1,173 @@
+package dev.kaptan.scheduler.api;
+
+import dev.kaptan.client.meta.ObjectReferences;
+import dev.kaptan.client.volume.StorageAnnotations;
+import dev.kaptan.scheduler.loop.VolumeBinder;
+import dev.kaptan.scheduler.model.NodeDescription;
+import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.volume.VolumeLookup;
+import dev.kaptan.scheduler.volume.VolumeRequirements;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * Tells binder and provisioners which volume or Node a claim gets, and waits until they have bound
+ * it. Writes name the version that the choice was made of, so that two Pods that share a claim
+ * cannot send it to two Nodes.
+ */
+public final class ApiVolumeBinder implements VolumeBinder {
+
+    /** Upstream's {@code bindTimeoutSeconds}. */
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    private static final Duration FIRST_LOOK = Duration.ofMillis(20);
+    private static final Duration LONGEST = Duration.ofMillis(500);
+    private static final String MERGE = "application/merge-patch+json";
+
+    private final KubernetesClient client;
+    private final ApiRequests requests;
+    private final VolumeLookup lookup;
+    private final Function<String, @Nullable NodeDescription> nodes;
+    private final InstantSource clock;
+
+    /**
+     * @param nodes finds a Node by its name
+     */
+    public ApiVolumeBinder(
+            KubernetesClient client,
+            VolumeLookup lookup,
+            Function<String, @Nullable NodeDescription> nodes,
+            InstantSource clock) {
+        this.client = client;
+        this.requests = new ApiRequests(client);
+        this.lookup = lookup;
+        this.nodes = nodes;
+        this.clock = clock;
+    }
+
+    @Override
+    public void bind(PodInfo pod, String nodeName, BooleanSupplier wanted) {
+        assign(demand(pod), nodeName);
+        var deadline = clock.instant().plus(PATIENCE);
+        var sent = new HashSet<String>();
+        var wait = FIRST_LOOK;
+        var demand = demand(pod);
+        for (; !demand.delayed().isEmpty(); demand = demand(pod)) {
+            requireSent(demand, sent);
+            if (!wanted.getAsBoolean()) {
+                throw new IllegalStateException("the Pod is gone");
+            }
+            sleep(wait, deadline);
+            var doubled = wait.multipliedBy(2);
+            wait = doubled.compareTo(LONGEST) < 0 ? doubled : LONGEST;
+        }
+        requireReachable(demand, nodeName);
+    }
+
+    /** A provisioner may have made a volume elsewhere, such as where its content lies. */
+    private void requireReachable(VolumeRequirements demand, String nodeName) {
+        var node = nodes.apply(nodeName);
+        if (node == null || !demand.reachableFrom(node)) {
+            throw new IllegalStateException(
+                    "pv node affinity doesn't match node \"" + nodeName + "\"");
+        }
+    }
+
+    private VolumeRequirements demand(PodInfo pod) {
+        var demand = lookup.of(pod);
+        if (demand.refusal() != null) {
+            throw new IllegalStateException(demand.refusal());
+        }
+        return demand;
+    }
+
+    private void assign(VolumeRequirements demand, String nodeName) {
+        if (demand.delayed().isEmpty()) {
+            return;
+        }
+        var node = nodes.apply(nodeName);
+        var choices = node == null ? null : demand.choose(node);
+        if (choices == null) {
+            throw new IllegalStateException("no volumes are left on node " + nodeName);
+        }
+        for (var choice : choices) {
+            if (choice.volume() != null) {
+                hold(choice.volume(), choice.claim().claim());
+            } else if (choice.claim().selectedNode() == null) {
+                select(choice.claim().claim(), nodeName);
+            }
+        }
+    }
+
+    private void hold(PersistentVolume volume, PersistentVolumeClaim claim) {
+        patch(
+                "/api/v1/persistentvolumes/" + volume.getMetadata().getName(),
+                volume,
+                StorageAnnotations.BOUND_BY_CONTROLLER,
+                "yes",
+                Map.of("claimRef", ObjectReferences.toVersion(claim)));
+    }
+
+    private void select(PersistentVolumeClaim claim, String nodeName) {
+        var meta = claim.getMetadata();
+        patch(
+                "/api/v1/namespaces/%s/persistentvolumeclaims/%s"
+                        .formatted(meta.getNamespace(), meta.getName()),
+                claim,
+                StorageAnnotations.SELECTED_NODE,
+                nodeName,
+                Map.of());
+    }
+
+    private void patch(
+            String path, HasMetadata seen, String annotation, String value, Map<String, ?> spec) {
+        var metadata =
+                Map.of(
+                        "resourceVersion",
+                        seen.getMetadata().getResourceVersion(),
+                        "annotations",
+                        Map.of(annotation, value));
+        var patch = Map.of("metadata", metadata, "spec", spec);
+        requests.send("PATCH", path, MERGE, client.getKubernetesSerialization().asJson(patch));
+    }
+
+    /** A provisioner that cannot use the Node takes its name back, to have another one chosen. */
+    private static void requireSent(VolumeRequirements demand, Set<String> sent) {
+        for (var late : demand.delayed()) {
+            var name = late.claim().getMetadata().getName();
+            if (late.selectedNode() != null) {
+                sent.add(name);
+            } else if (sent.contains(name)) {
+                throw new IllegalStateException(
+                        "selectedNode annotation reset for PVC \"" + name + "\"");
+            }
+        }
+    }
+
+    private void sleep(Duration wait, Instant deadline) {
+        if (clock.instant().isAfter(deadline)) {
+            throw new IllegalStateException(
+                    "volumes were not bound within " + PATIENCE.toMinutes() + " minutes");
+        }
+        try {
+            Thread.sleep(wait);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the scheduler stops", stopping);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.kaptan.scheduler.api;
+
+import dev.kaptan.client.cache.Store;
+import dev.kaptan.scheduler.loop.Binder;
+import dev.kaptan.scheduler.model.PodId;
+import dev.kaptan.scheduler.reader.PodReader;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import java.util.List;
+
+/** Has extenders bind the Pods that they want to bind, and the API all others. */
+public final class ExtenderBinder implements Binder {
+    private final List<HttpExtender> extenders;
+    private final Store<Pod> pods;
+    private final Binder api;
+
+    public ExtenderBinder(List<HttpExtender> extenders, Store<Pod> pods, Binder api) {
+        this.extenders = extenders.stream().filter(HttpExtender::binds).toList();
+        this.pods = pods;
+        this.api = api;
+    }
+
+    @Override
+    public void bind(PodId name, String nodeName) {
+        for (HttpExtender extender : extenders) {
+            Pod pod = pods.get(name.namespace(), name.name());
+            if (pod != null
+                    && extender.concerns(PodReader.read(pod))
+                    && extender.bind(name, nodeName)) {
+                return;
+            }
+        }
+        api.bind(name, nodeName);
+    }
+}

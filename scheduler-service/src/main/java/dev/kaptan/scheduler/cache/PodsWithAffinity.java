@@ -1,0 +1,58 @@
+package dev.kaptan.scheduler.cache;
+
+import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.PodInfo;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The few placed Pods that constrain others, so that a check need not visit all Pods. */
+final class PodsWithAffinity {
+
+    private final Map<String, PodInfo> pods = new LinkedHashMap<>();
+    private @Nullable List<ClusterSnapshot.PodOnNode> copy = List.of();
+
+    void add(PodInfo pod) {
+        if (pod.rules().neighbours().concernsOthers()) {
+            pods.put(pod.uid(), pod);
+            copy = null;
+        }
+    }
+
+    void remove(PodInfo pod) {
+        if (pods.remove(pod.uid()) != null) {
+            copy = null;
+        }
+    }
+
+    void nodesChanged() {
+        if (!pods.isEmpty()) {
+            copy = null;
+        }
+    }
+
+    /** Pods on known Nodes. */
+    List<ClusterSnapshot.PodOnNode> on(Map<String, NodeInfo> nodes) {
+        List<ClusterSnapshot.PodOnNode> current = copy;
+        if (current == null) {
+            current = List.copyOf(joined(nodes));
+            copy = current;
+        }
+        return current;
+    }
+
+    private List<ClusterSnapshot.PodOnNode> joined(Map<String, NodeInfo> nodes) {
+        var joined = new ArrayList<ClusterSnapshot.PodOnNode>(pods.size());
+        for (PodInfo pod : pods.values()) {
+            @Nullable NodeInfo node = nodes.get(pod.nodeName());
+            if (node != null) {
+                joined.add(new ClusterSnapshot.PodOnNode(pod, node.description()));
+            }
+        }
+        return joined;
+    }
+}

@@ -1,0 +1,159 @@
+package dev.kaptan.scheduler.framework;
+
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.cache.NodeTable;
+import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.PodInfo;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/**
+ * Finds the Node for a Pod: the best of enough feasible ones. Each search starts where the last one
+ * ended, so that all Nodes get their turn. For one thread.
+ */
+public final class SchedulingAlgorithm {
+
+    private final List<FilterPlugin> filters;
+    private final List<ScorePlugin> scores;
+    private final List<Extender> extenders;
+    private final NodeSampling sampling;
+    private final RandomGenerator random;
+    private int start;
+
+    public SchedulingAlgorithm(
+            List<FilterPlugin> filters, List<ScorePlugin> scores, NodeSampling sampling, RandomGenerator random) {
+        this(filters, scores, List.of(), sampling, random);
+    }
+
+    /**
+     * @param extenders asked in their order, each about the Nodes that those before it left
+     */
+    public SchedulingAlgorithm(
+            List<FilterPlugin> filters,
+            List<ScorePlugin> scores,
+            List<Extender> extenders,
+            NodeSampling sampling,
+            RandomGenerator random) {
+        this.extenders = List.copyOf(extenders);
+        this.filters = List.copyOf(filters);
+        this.scores = List.copyOf(scores);
+        this.sampling = sampling;
+        this.random = random;
+    }
+
+    public ScheduleResult decide(PodInfo pod, ClusterSnapshot cluster) {
+        int nodes = cluster.nodes().size();
+        var rejections = new Diagnosis.Collector();
+        var feasible = new ArrayList<NodeInfo>();
+        List<PreparedFilter> checks = prepare(pod, cluster);
+        for (PreparedFilter prepared : checks) {
+            if (prepared.check() instanceof NodePredicate.RejectAll(String reason)) {
+                return new ScheduleResult.Unschedulable(
+                        Diagnosis.hopeless(nodes, reason, prepared.filter().requeueOn()));
+            }
+        }
+        int evaluated = collectFeasible(checks, cluster, feasible, rejections);
+        askExtenders(pod, feasible, rejections);
+        if (feasible.isEmpty()) {
+            return new ScheduleResult.Unschedulable(rejections.of(nodes));
+        }
+        start = (start + evaluated) % nodes;
+        NodeInfo best = feasible.size() == 1 ? feasible.getFirst() : best(pod, feasible, cluster);
+        return new ScheduleResult.Scheduled(best.name(), evaluated, feasible.size());
+    }
+
+    private void askExtenders(
+            PodInfo pod, List<NodeInfo> feasible, Diagnosis.Collector rejections) {
+        for (Extender extender : extenders) {
+            if (feasible.isEmpty() || !extender.concerns(pod)) {
+                continue;
+            }
+            Map<String, String> refusals = extender.refusals(pod, List.copyOf(feasible));
+            feasible.removeIf(node -> refusals.containsKey(node.name()));
+            refusals.values().forEach(rejections::addFromOutside);
+        }
+    }
+
+    private int collectFeasible(
+            List<PreparedFilter> checks,
+            ClusterSnapshot cluster,
+            List<NodeInfo> feasible,
+            Diagnosis.Collector rejections) {
+        NodeTable nodes = cluster.nodes();
+        int enough = sampling.enoughOf(nodes.size());
+        int evaluated = 0;
+        while (evaluated < nodes.size() && feasible.size() < enough) {
+            int index = (start + evaluated) % nodes.size();
+            if (passes(index, nodes.get(index), checks, rejections)) {
+                feasible.add(nodes.get(index));
+            }
+            evaluated++;
+        }
+        return evaluated;
+    }
+
+    private List<PreparedFilter> prepare(PodInfo pod, ClusterSnapshot cluster) {
+        var prepared = new ArrayList<PreparedFilter>(filters.size());
+        for (FilterPlugin filter : filters) {
+            @Nullable NodePredicate check = filter.prepare(pod, cluster);
+            if (check != null) {
+                prepared.add(new PreparedFilter(filter, check));
+            }
+        }
+        return prepared;
+    }
+
+    /** The first filter that rejects a Node speaks for all, as upstream. */
+    private static boolean passes(
+            int index, NodeInfo node, List<PreparedFilter> checks, Diagnosis.Collector rejections) {
+        for (int i = 0; i < checks.size(); i++) {
+            PreparedFilter prepared = checks.get(i);
+            if (prepared.check().fits(node) instanceof FilterResult.Rejected rejected) {
+                rejections.add(index, prepared.filter(), rejected);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private NodeInfo best(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+        long[] totals = new long[feasible.size()];
+        for (ScorePlugin score : scores) {
+            if (score.concerns(pod, cluster)) {
+                long[] rated = score.rate(pod, feasible, cluster);
+                for (int i = 0; i < totals.length; i++) {
+                    totals[i] += score.weight() * rated[i];
+                }
+            }
+        }
+        for (Extender extender : extenders) {
+            long @Nullable [] rated = extender.concerns(pod) ? extender.rate(pod, feasible) : null;
+            for (int i = 0; rated != null && i < totals.length; i++) {
+                totals[i] += rated[i];
+            }
+        }
+        return feasible.get(anyHighest(totals));
+    }
+
+    /** One of the highest, each with the same chance, found in one pass. */
+    private int anyHighest(long[] totals) {
+        int chosen = 0;
+        int equals = 1;
+        for (int i = 1; i < totals.length; i++) {
+            if (totals[i] > totals[chosen]) {
+                chosen = i;
+                equals = 1;
+            } else if (totals[i] == totals[chosen] && random.nextInt(++equals) == 0) {
+                chosen = i;
+            }
+        }
+        return chosen;
+    }
+
+    private record PreparedFilter(FilterPlugin filter, NodePredicate check) {}
+}

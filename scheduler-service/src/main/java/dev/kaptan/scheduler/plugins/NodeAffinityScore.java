@@ -1,0 +1,62 @@
+package dev.kaptan.scheduler.plugins;
+
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.framework.ScoreNormalization;
+import dev.kaptan.scheduler.framework.ScorePlugin;
+import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.PodInfo;
+
+import java.util.List;
+
+/** Prefers Nodes that match the weightiest preferred node affinity terms. */
+public final class NodeAffinityScore implements ScorePlugin {
+    private final List<NodeTerm.Preferred> added;
+
+    public NodeAffinityScore() {
+        this(List.of());
+    }
+
+    /**
+     * @param added terms that hold for every Pod of the profile
+     */
+    public NodeAffinityScore(List<NodeTerm.Preferred> added) {
+        this.added = List.copyOf(added);
+    }
+
+    @Override
+    public String name() {
+        return "NodeAffinity";
+    }
+
+    @Override
+    public int weight() {
+        return 2;
+    }
+
+    @Override
+    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
+        return !pod.rules().preferredTerms().isEmpty() || !added.isEmpty();
+    }
+
+    @Override
+    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+        long[] matched = new long[feasible.size()];
+        for (int i = 0; i < matched.length; i++) {
+            matched[i] =
+                    weightMatched(pod.rules().preferredTerms(), feasible.get(i))
+                            + weightMatched(added, feasible.get(i));
+        }
+        return ScoreNormalization.highestIsBest(matched);
+    }
+
+    private static long weightMatched(List<NodeTerm.Preferred> terms, NodeInfo node) {
+        long sum = 0;
+        for (NodeTerm.Preferred preferred : terms) {
+            if (preferred.term().matches(node.description())) {
+                sum += preferred.weight();
+            }
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,98 @@
+package dev.kaptan.scheduler.plugins;
+
+import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.config.ScoringStrategy;
+import dev.kaptan.scheduler.config.ScoringStrategy.Type;
+import dev.kaptan.scheduler.config.ScoringStrategy.UtilizationShapePoint;
+import dev.kaptan.scheduler.framework.ScorePlugin;
+import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.PodResourceDemand;
+
+import java.util.List;
+
+/**
+ * Rates Nodes by what would be taken of the resources that a profile names, by upstream's formulas.
+ */
+public final class ResourceAllocationScore implements ScorePlugin {
+    /** Points of a shape are given from 0 to 10. */
+    private static final long POINT = BEST / 10;
+
+    private final ScoringStrategy strategy;
+
+    public ResourceAllocationScore(ScoringStrategy strategy) {
+        this.strategy = strategy;
+    }
+
+    @Override
+    public String name() {
+        return "NodeResourcesFit";
+    }
+
+    @Override
+    public int weight() {
+        return 1;
+    }
+
+    @Override
+    public boolean concerns(PodInfo pod, ClusterSnapshot cluster) {
+        return true;
+    }
+
+    @Override
+    public long[] rate(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+        long[] scores = new long[feasible.size()];
+        for (int i = 0; i < scores.length; i++) {
+            scores[i] = score(pod.demand(), feasible.get(i));
+        }
+        return scores;
+    }
+
+    private long score(PodResourceDemand demand, NodeInfo node) {
+        boolean byShape = strategy.type() == Type.REQUESTED_TO_CAPACITY_RATIO;
+        long sum = 0;
+        long weights = 0;
+        for (var resource : strategy.weights().entrySet()) {
+            var amounts = ResourceUtilization.of(resource.getKey(), demand, node, true);
+            long score = amounts.total() == 0 ? 0 : score(amounts);
+            if (amounts.total() > 0 && (score > 0 || !byShape)) {
+                sum += score * resource.getValue();
+                weights += resource.getValue();
+            }
+        }
+        if (weights == 0) {
+            return 0;
+        }
+        return byShape ? Math.round((double) sum / weights) : sum / weights;
+    }
+
+    private long score(ResourceUtilization amounts) {
+        long total = amounts.total();
+        long taken = Math.min(amounts.taken(), total);
+        return switch (strategy.type()) {
+            case LEAST_ALLOCATED -> (total - taken) * BEST / total;
+            case MOST_ALLOCATED -> taken * BEST / total;
+            case REQUESTED_TO_CAPACITY_RATIO -> at(taken * 100 / total);
+        };
+    }
+
+    /** The value of the broken line through the shape's points. */
+    private long at(long utilization) {
+        List<UtilizationShapePoint> shape = strategy.shape();
+        for (int i = 0; i < shape.size(); i++) {
+            UtilizationShapePoint right = shape.get(i);
+            if (utilization <= right.utilization()) {
+                if (i == 0) {
+                    return right.score() * POINT;
+                }
+                UtilizationShapePoint left = shape.get(i - 1);
+                long rise = (right.score() - left.score()) * POINT;
+                return left.score() * POINT
+                        + rise
+                                * (utilization - left.utilization())
+                                / (right.utilization() - left.utilization());
+            }
+        }
+        return shape.getLast().score() * POINT;
+    }
+}

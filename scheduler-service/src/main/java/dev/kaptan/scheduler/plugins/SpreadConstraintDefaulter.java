@@ -1,0 +1,53 @@
+package dev.kaptan.scheduler.plugins;
+
+import dev.kaptan.scheduler.config.DefaultSpreadConstraint;
+import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
+import dev.kaptan.scheduler.model.PodAffinityTerms;
+import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.PodSelector;
+import dev.kaptan.scheduler.model.SchedulingConstraints;
+import dev.kaptan.scheduler.model.SpreadConstraint;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Gives a profile's default constraints to Pods that have siblings and none of their own. */
+public final class SpreadConstraintDefaulter implements UnaryOperator<PodInfo> {
+    private final List<DefaultSpreadConstraint> constraints;
+    private final DefaultSelectorLookup lookup;
+
+    public SpreadConstraintDefaulter(List<DefaultSpreadConstraint> constraints, DefaultSelectorLookup lookup) {
+        this.constraints = List.copyOf(constraints);
+        this.lookup = lookup;
+    }
+
+    @Override
+    public PodInfo apply(PodInfo pod) {
+        if (!pod.rules().neighbours().spread().isEmpty()) {
+            return pod;
+        }
+        var siblings = new PodSelector(lookup.of(pod));
+        if (siblings.requirements().isEmpty()) {
+            return pod;
+        }
+        var spread = constraints.stream().map(each -> constraint(each, siblings)).toList();
+        return pod.with(with(pod.rules(), spread));
+    }
+
+    private static SpreadConstraint constraint(DefaultSpreadConstraint each, PodSelector siblings) {
+        return new SpreadConstraint(
+                each.maxSkew(), each.topologyKey(), each.required(), siblings, 1, true, false);
+    }
+
+    private static SchedulingConstraints with(SchedulingConstraints rules, List<SpreadConstraint> spread) {
+        PodAffinityTerms own = rules.neighbours();
+        return new SchedulingConstraints(
+                rules.nodeSelector(),
+                rules.requiredTerms(),
+                rules.preferredTerms(),
+                rules.tolerations(),
+                new PodAffinityTerms(own.near(), own.apart(), own.preferred(), spread),
+                rules.claims(),
+                rules.devices());
+    }
+}

@@ -1,0 +1,160 @@
+package dev.kaptan.scheduler.process;
+
+import dev.kaptan.scheduler.config.DefaultSpreadConstraint;
+import dev.kaptan.scheduler.config.PluginArgs;
+import dev.kaptan.scheduler.config.SchedulerConfig;
+import dev.kaptan.scheduler.config.ScoringStrategy;
+import dev.kaptan.scheduler.device.DeviceLookup;
+import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
+import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
+import dev.kaptan.scheduler.framework.Extender;
+import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.NodeSampling;
+import dev.kaptan.scheduler.framework.Preemption;
+import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
+import dev.kaptan.scheduler.framework.SchedulingProfile;
+import dev.kaptan.scheduler.framework.ScorePlugin;
+import dev.kaptan.scheduler.framework.WeightedScorePlugin;
+import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.plugins.AddedNodeAffinity;
+import dev.kaptan.scheduler.plugins.ConfigurableBalancedAllocation;
+import dev.kaptan.scheduler.plugins.DefaultTopologySpreadScore;
+import dev.kaptan.scheduler.plugins.InterPodAffinityScore;
+import dev.kaptan.scheduler.plugins.NodeAffinityScore;
+import dev.kaptan.scheduler.plugins.NodeResourcesFit;
+import dev.kaptan.scheduler.plugins.ResourceAllocationScore;
+import dev.kaptan.scheduler.plugins.SpreadConstraintDefaulter;
+import dev.kaptan.scheduler.plugins.StandardPlugins;
+import dev.kaptan.scheduler.reader.NodeSelectors;
+import dev.kaptan.scheduler.volume.CsiVolumeLimits;
+import dev.kaptan.scheduler.volume.VolumeLookup;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+
+/** Makes profiles of what a configuration says about them. */
+final class ProfileFactory {
+    /** Goes with the taints that it looks ahead to. */
+    private static final String READY = "NodeReady";
+
+    private final VolumeLookup volumes;
+    private final CsiVolumeLimits limits;
+    private final DeviceLookup devices;
+    private final DisruptionBudgetLookup budgets;
+    private final DefaultSelectorLookup siblings;
+    private final List<? extends Extender> extenders;
+
+    ProfileFactory(
+            VolumeLookup volumes,
+            CsiVolumeLimits limits,
+            DeviceLookup devices,
+            DisruptionBudgetLookup budgets,
+            DefaultSelectorLookup siblings,
+            List<? extends Extender> extenders) {
+        this.volumes = volumes;
+        this.limits = limits;
+        this.devices = devices;
+        this.budgets = budgets;
+        this.siblings = siblings;
+        this.extenders = extenders;
+    }
+
+    /** By the names that Pods carry. */
+    Map<String, SchedulingProfile> of(SchedulerConfig config) {
+        var profiles = new LinkedHashMap<String, SchedulingProfile>();
+        config.profiles()
+                .forEach(each ->
+                        profiles.put(
+                                each.schedulerName(),
+                                profile(each, config.ignoredResources(each))));
+        return profiles;
+    }
+
+    private SchedulingProfile profile(SchedulerConfig.Profile config, Set<String> ignoredResources) {
+        var filters = filters(config, ignoredResources);
+        var placement =
+                new SchedulingAlgorithm(
+                        filters,
+                        scores(config),
+                        List.copyOf(extenders),
+                        new NodeSampling(config.percentageOfNodesToScore()),
+                        new SplittableRandom());
+        var candidates = config.args().candidates();
+        var preemption =
+                config.plugins().preemption()
+                        ? new Preemption(
+                                filters,
+                                List.copyOf(extenders),
+                                budgets,
+                                candidates.percentage(),
+                                candidates.absolute(),
+                                new SplittableRandom())
+                        : null;
+        return new SchedulingProfile(placement, preemption, defaults(config));
+    }
+
+    private UnaryOperator<PodInfo> defaults(SchedulerConfig.Profile config) {
+        List<DefaultSpreadConstraint> spread = config.args().spread();
+        return spread == null || spread.isEmpty()
+                ? UnaryOperator.identity()
+                : new SpreadConstraintDefaulter(spread, siblings);
+    }
+
+    private List<FilterPlugin> filters(SchedulerConfig.Profile config, Set<String> ignoredResources) {
+        var enabled = config.plugins().filters();
+        var filters = new ArrayList<FilterPlugin>();
+        for (FilterPlugin filter : StandardPlugins.filters(volumes, limits, devices)) {
+            var name = filter.name().equals(READY) ? "TaintToleration" : filter.name();
+            if (enabled.contains(name)) {
+                filters.add(
+                        filter instanceof NodeResourcesFit
+                                ? new NodeResourcesFit(ignoredResources)
+                                : filter);
+            }
+        }
+        var added = NodeSelectors.required(config.args().addedAffinity());
+        if (added != null && enabled.contains("NodeAffinity")) {
+            filters.add(new AddedNodeAffinity(added));
+        }
+        return filters;
+    }
+
+    private static List<ScorePlugin> scores(SchedulerConfig.Profile config) {
+        var weights = config.plugins().scores();
+        return StandardPlugins.scores().stream()
+                .filter(score -> weights.containsKey(score.name()))
+                .filter(score -> !isReplaced(score, config.args()))
+                .map(score -> configured(score, config.args()))
+                .<ScorePlugin>map(score -> new WeightedScorePlugin(score, weights.getOrDefault(score.name(), 1)))
+                .toList();
+    }
+
+    /** A list of default constraints takes the place of those that every cluster has. */
+    private static boolean isReplaced(ScorePlugin score, PluginArgs args) {
+        return args.spread() != null && score instanceof DefaultTopologySpreadScore;
+    }
+
+    private static ScorePlugin configured(ScorePlugin score, PluginArgs args) {
+        return switch (score.name()) {
+            case "NodeResourcesFit" ->
+                    args.strategy().equals(ScoringStrategy.DEFAULT)
+                            ? score
+                            : new ResourceAllocationScore(args.strategy());
+            case "NodeResourcesBalancedAllocation" ->
+                    args.balanced().equals(PluginArgs.DEFAULT.balanced())
+                            ? score
+                            : new ConfigurableBalancedAllocation(args.balanced());
+            case "NodeAffinity" ->
+                    new NodeAffinityScore(NodeSelectors.preferred(args.addedAffinity()));
+            case "InterPodAffinity" ->
+                    new InterPodAffinityScore(
+                            args.neighbours().hardWeight(), args.neighbours().ignoresPreferences());
+            default -> score;
+        };
+    }
+}

@@ -1,0 +1,71 @@
+package dev.kaptan.scheduler.reader;
+
+import dev.kaptan.scheduler.model.PodSelector;
+import dev.kaptan.scheduler.model.SelectorRequirement;
+
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Label selectors of the API as {@link PodSelector}s. */
+public final class LabelSelectorReader {
+
+    private LabelSelectorReader() {}
+
+    /** A missing selector selects nothing, an empty one everything, as upstream documents. */
+    public static PodSelector selector(@Nullable LabelSelector stated) {
+        return stated == null ? PodSelector.NOTHING : new PodSelector(requirements(stated));
+    }
+
+    /** A selector that also wants, or does not want, the Pod's own values of some labels. */
+    static PodSelector selector(
+            @Nullable LabelSelector stated,
+            Map<String, String> ownLabels,
+            List<String> sameKeys,
+            List<String> otherKeys) {
+        if (stated == null) {
+            return PodSelector.NOTHING;
+        }
+        var requirements = requirements(stated);
+        addOwn(requirements, ownLabels, sameKeys, SelectorRequirement.Operator.IN);
+        addOwn(requirements, ownLabels, otherKeys, SelectorRequirement.Operator.NOT_IN);
+        return new PodSelector(requirements);
+    }
+
+    private static void addOwn(
+            List<SelectorRequirement> requirements,
+            Map<String, String> ownLabels,
+            List<String> keys,
+            SelectorRequirement.Operator operator) {
+        for (String key : keys) {
+            @Nullable String own = ownLabels.get(key);
+            if (own != null) {
+                requirements.add(new SelectorRequirement(key, operator, Set.of(own)));
+            }
+        }
+    }
+
+    private static List<SelectorRequirement> requirements(LabelSelector stated) {
+        var requirements = new ArrayList<SelectorRequirement>();
+        if (stated.getMatchLabels() != null) {
+            stated.getMatchLabels()
+                    .forEach((key, value) ->
+                            requirements.add(
+                                    new SelectorRequirement(key, SelectorRequirement.Operator.IN, Set.of(value))));
+        }
+        for (LabelSelectorRequirement one : stated.getMatchExpressions()) {
+            requirements.add(
+                    new SelectorRequirement(
+                            one.getKey(),
+                            NodeAffinityReader.operator(one.getOperator()),
+                            Set.copyOf(one.getValues())));
+        }
+        return requirements;
+    }
+}

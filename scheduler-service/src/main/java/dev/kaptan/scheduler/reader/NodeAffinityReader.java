@@ -1,0 +1,68 @@
+package dev.kaptan.scheduler.reader;
+
+import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.SelectorRequirement;
+
+import io.fabric8.kubernetes.api.model.NodeAffinity;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Set;
+
+/** Node affinity of the API as {@link NodeTerm}s. */
+final class NodeAffinityReader {
+
+    private NodeAffinityReader() {}
+
+    static @Nullable List<NodeTerm> required(@Nullable NodeAffinity affinity) {
+        var required =
+                affinity == null
+                        ? null
+                        : affinity.getRequiredDuringSchedulingIgnoredDuringExecution();
+        return required == null
+                ? null
+                : required.getNodeSelectorTerms().stream().map(NodeAffinityReader::term).toList();
+    }
+
+    static List<NodeTerm.Preferred> preferred(@Nullable NodeAffinity affinity) {
+        if (affinity == null) {
+            return List.of();
+        }
+        return affinity.getPreferredDuringSchedulingIgnoredDuringExecution().stream()
+                .map(one -> new NodeTerm.Preferred(one.getWeight(), term(one.getPreference())))
+                .toList();
+    }
+
+    static NodeTerm term(NodeSelectorTerm term) {
+        return new NodeTerm(
+                requirements(term.getMatchExpressions()), requirements(term.getMatchFields()));
+    }
+
+    private static List<SelectorRequirement> requirements(List<NodeSelectorRequirement> stated) {
+        return stated.stream().map(NodeAffinityReader::requirement).toList();
+    }
+
+    private static SelectorRequirement requirement(NodeSelectorRequirement stated) {
+        return new SelectorRequirement(
+                stated.getKey(), operator(stated.getOperator()), Set.copyOf(stated.getValues()));
+    }
+
+    static SelectorRequirement.Operator operator(String name) {
+        return switch (name) {
+            case "In" -> SelectorRequirement.Operator.IN;
+            case "NotIn" -> SelectorRequirement.Operator.NOT_IN;
+            case "Exists" -> SelectorRequirement.Operator.EXISTS;
+            case "DoesNotExist" -> SelectorRequirement.Operator.DOES_NOT_EXIST;
+            case "Gt" -> SelectorRequirement.Operator.GT;
+            case "Lt" -> SelectorRequirement.Operator.LT;
+            default ->
+                    throw new IllegalArgumentException(
+                            "node affinity operator must be In, NotIn, Exists, DoesNotExist, Gt or"
+                                    + " Lt, is "
+                                    + name);
+        };
+    }
+}

@@ -1,0 +1,109 @@
+package dev.kaptan.scheduler.volume;
+
+import dev.kaptan.client.cache.CacheIndex;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.volume.StorageClasses;
+import dev.kaptan.scheduler.model.PodInfo;
+
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** CSINodes, attachments and claims as the informers mirror them. */
+public final class InformerCsiVolumeLimits implements CsiVolumeLimits {
+    private static final String NODE = "node";
+
+    private final Store<PersistentVolumeClaim> claims;
+    private final Store<PersistentVolume> volumes;
+    private final Store<StorageClass> classes;
+    private final Store<CSINode> nodes;
+    private final Store<VolumeAttachment> attachments;
+
+    /** To be made before the informers start. */
+    public InformerCsiVolumeLimits(SharedInformers informers) {
+        claims = informers.of(PersistentVolumeClaim.class).store();
+        volumes = informers.of(PersistentVolume.class).store();
+        classes = informers.of(StorageClass.class).store();
+        nodes = informers.of(CSINode.class).store();
+        attachments =
+                informers
+                        .of(VolumeAttachment.class)
+                        .index(new CacheIndex<>(NODE, each -> List.of(each.getSpec().getNodeName())))
+                        .store();
+    }
+
+    @Override
+    public Set<CsiVolumeId> of(PodInfo pod) {
+        var found = new HashSet<CsiVolumeId>();
+        for (var use : pod.rules().claims()) {
+            var claim = claims.get(pod.name().namespace(), use.name());
+            var volume = claim == null ? null : volume(claim);
+            if (volume != null) {
+                found.add(volume);
+            }
+        }
+        return found;
+    }
+
+    private @Nullable CsiVolumeId volume(PersistentVolumeClaim claim) {
+        var name = claim.getSpec().getVolumeName();
+        var volume = name == null || name.isEmpty() ? null : volumes.get(null, name);
+        return volume == null ? yetToBeMade(claim) : volume(volume);
+    }
+
+    private static @Nullable CsiVolumeId volume(PersistentVolume volume) {
+        var source = volume.getSpec().getCsi();
+        return source == null
+                ? null
+                : new CsiVolumeId(source.getDriver(), source.getVolumeHandle());
+    }
+
+    private @Nullable CsiVolumeId yetToBeMade(PersistentVolumeClaim claim) {
+        var name = StorageClasses.of(claim);
+        var storageClass = name == null || name.isEmpty() ? null : classes.get(null, name);
+        return storageClass == null
+                ? null
+                : new CsiVolumeId(
+                        storageClass.getProvisioner(), "claim " + claim.getMetadata().getUid());
+    }
+
+    @Override
+    public Set<CsiVolumeId> attachedTo(String node) {
+        var found = new HashSet<CsiVolumeId>();
+        for (var attachment : attachments.by(NODE, node)) {
+            var name = attachment.getSpec().getSource().getPersistentVolumeName();
+            var volume = name == null ? null : volumes.get(null, name);
+            var known = volume == null ? null : volume(volume);
+            if (known != null) {
+                found.add(known);
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public Map<String, Integer> on(String node) {
+        var found = nodes.get(null, node);
+        var limits = new HashMap<String, Integer>();
+        if (found != null) {
+            for (var driver : found.getSpec().getDrivers()) {
+                var room = driver.getAllocatable();
+                if (room != null && room.getCount() != null) {
+                    limits.put(driver.getName(), room.getCount());
+                }
+            }
+        }
+        return limits;
+    }
+}

@@ -1,0 +1,138 @@
+package dev.kaptan.scheduler.volume;
+
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.volume.StorageAnnotations;
+import dev.kaptan.client.volume.StorageClasses;
+import dev.kaptan.client.volume.VolumeCandidates;
+import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.VolumeClaimReference;
+import dev.kaptan.scheduler.reader.NodeSelectors;
+
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Claims, volumes and classes as the informers mirror them. */
+public final class InformerVolumeLookup implements VolumeLookup {
+    private final Store<PersistentVolumeClaim> claims;
+    private final Store<PersistentVolume> volumes;
+    private final VolumeCandidates candidates;
+    private final Store<StorageClass> classes;
+    private final StorageCapacityLookup room;
+
+    /** To be made before the informers start. */
+    public InformerVolumeLookup(SharedInformers informers) {
+        claims = informers.of(PersistentVolumeClaim.class).store();
+        classes = informers.of(StorageClass.class).store();
+        volumes = informers.of(PersistentVolume.class).store();
+        candidates = new VolumeCandidates(informers.of(PersistentVolume.class));
+        room = new StorageCapacityLookup(informers);
+    }
+
+    @Override
+    public VolumeRequirements of(PodInfo pod) {
+        var reachedFrom = new ArrayList<List<NodeTerm>>();
+        var zones = new ArrayList<VolumeZone>();
+        var delayed = new ArrayList<DelayedBindingClaim>();
+        for (var use : pod.rules().claims()) {
+            var claim = claims.get(pod.name().namespace(), use.name());
+            @Nullable String refusal = refusal(pod, use, claim);
+            if (claim == null || refusal != null) {
+                return VolumeRequirements.refused(String.valueOf(refusal));
+            }
+            if (isBound(claim)) {
+                var volume = volumes.get(null, claim.getSpec().getVolumeName());
+                if (volume == null) {
+                    return VolumeRequirements.refused(
+                            "persistentvolume \"%s\" not found"
+                                    .formatted(claim.getSpec().getVolumeName()));
+                }
+                zones.addAll(VolumeZone.of(volume));
+                var terms = NodeSelectors.terms(volume.getSpec().getNodeAffinity());
+                if (terms != null) {
+                    reachedFrom.add(terms);
+                }
+            } else {
+                var late = delayed(claim);
+                if (late == null) {
+                    return VolumeRequirements.refused("pod has unbound immediate PersistentVolumeClaims");
+                }
+                delayed.add(late);
+            }
+        }
+        return new VolumeRequirements(null, reachedFrom, zones, delayed);
+    }
+
+    @Override
+    public Set<String> exclusive(PodInfo pod) {
+        return pod.rules().claims().stream()
+                .map(VolumeClaimReference::name)
+                .filter(name -> {
+                    var claim = claims.get(pod.name().namespace(), name);
+                    return claim != null
+                            && claim.getSpec().getAccessModes().contains("ReadWriteOncePod");
+                })
+                .collect(Collectors.toSet());
+    }
+
+    private static @Nullable String refusal(
+            PodInfo pod, VolumeClaimReference use, @Nullable PersistentVolumeClaim claim) {
+        if (claim == null) {
+            return use.ephemeral()
+                    ? "waiting for ephemeral volume controller to create the persistentvolumeclaim \"%s\""
+                            .formatted(use.name())
+                    : "persistentvolumeclaim \"%s\" not found".formatted(use.name());
+        }
+        if (isLost(claim)) {
+            return "persistentvolumeclaim \"%s\" bound to non-existent persistentvolume \"%s\""
+                    .formatted(use.name(), claim.getSpec().getVolumeName());
+        }
+        if (OwnerReferences.terminating(claim)) {
+            return "persistentvolumeclaim \"%s\" is being deleted".formatted(use.name());
+        }
+        if (use.ephemeral()
+                && claim.getMetadata().getOwnerReferences().stream()
+                        .noneMatch(owner -> pod.uid().equals(owner.getUid()))) {
+            return "PVC %s/%s was not created for pod %s (pod is not owner)"
+                    .formatted(pod.name().namespace(), use.name(), pod.name());
+        }
+        return null;
+    }
+
+    private static boolean isLost(PersistentVolumeClaim claim) {
+        return claim.getStatus() != null && "Lost".equals(claim.getStatus().getPhase());
+    }
+
+    private static boolean isBound(PersistentVolumeClaim claim) {
+        return hasVolume(claim)
+                && StorageClasses.annotation(claim, StorageAnnotations.BIND_COMPLETED) != null;
+    }
+
+    private static boolean hasVolume(PersistentVolumeClaim claim) {
+        var volume = claim.getSpec().getVolumeName();
+        return volume != null && !volume.isEmpty();
+    }
+
+    /** Null for a claim that the binder binds without a Pod. */
+    private @Nullable DelayedBindingClaim delayed(PersistentVolumeClaim claim) {
+        var name = StorageClasses.of(claim);
+        var storageClass = name == null || name.isEmpty() ? null : classes.get(null, name);
+        if (storageClass == null
+                || !StorageClasses.delaysBinding(storageClass)
+                || hasVolume(claim)) {
+            return null;
+        }
+        return new DelayedBindingClaim(
+                claim, storageClass, candidates.of(claim), room.of(claim, storageClass));
+    }
+}

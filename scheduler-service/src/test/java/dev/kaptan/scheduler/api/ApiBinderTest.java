@@ -1,0 +1,73 @@
+package dev.kaptan.scheduler.api;
+
+import dev.kaptan.scheduler.loop.Binder;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ApiBinderTest {
+
+    private final SinglePodApiServer pod = new SinglePodApiServer(null);
+    private final ApiBinder binder = new ApiBinder(pod.client);
+
+    @AfterEach
+    void stop() {
+        pod.close();
+    }
+
+    @Test
+    void bindsExactlyThatPod() {
+        assertThatThrownBy(() -> binder.bind(pod.namesake(), "n1")).isInstanceOf(ApiRequestException.class);
+        assertThat(pod.now().getSpec().getNodeName()).isNull();
+        binder.bind(pod.info().name(), "n1");
+        assertThat(pod.now().getSpec().getNodeName()).isEqualTo("n1");
+    }
+
+    @Test
+    void passesTheReasonOfARefusalOn() {
+        var name = pod.info().name();
+        binder.bind(name, "n2");
+        assertThatThrownBy(() -> binder.bind(name, "n1"))
+                .isInstanceOf(ApiRequestException.class)
+                .hasMessageEndingWith("pod a is already assigned to node \"n2\"");
+    }
+
+    @Test
+    void aBindingThatTookPlaceAllTheSameIsASuccess() {
+        var name = pod.info().name();
+        binder.bind(name, "n1");
+        long before = pod.server.requests();
+        binder.bind(name, "n1");
+        assertThat(pod.server.requests()).isEqualTo(before + 2);
+    }
+
+    /** A request that timed out may be carried out later. */
+    @Test
+    void tellsRefusalsFromSilence() {
+        var name = pod.info().name();
+        for (int code : new int[] {408, 500, 504}) {
+            pod.server.failNext("POST", "/binding", code);
+            assertThatThrownBy(() -> binder.bind(name, "n1")).isInstanceOf(Binder.UnknownOutcomeException.class);
+        }
+        pod.server.failNext("POST", "/binding", 403);
+        assertThatThrownBy(() -> binder.bind(name, "n1")).isInstanceOf(ApiRequestException.class);
+    }
+
+    @Test
+    void aNamesakeOnThatNodeIsNotThePod() {
+        binder.bind(pod.info().name(), "n1");
+        assertThatThrownBy(() -> binder.bind(pod.namesake(), "n1")).isInstanceOf(ApiRequestException.class);
+    }
+
+    @Test
+    void doesNotAskAfterAPodThatIsGone() {
+        var name = pod.info().name();
+        pod.client.resource(pod.now()).withGracePeriod(0).delete();
+        long before = pod.server.requests();
+        assertThatThrownBy(() -> binder.bind(name, "n1")).isInstanceOf(ApiRequestException.class);
+        assertThat(pod.server.requests()).isEqualTo(before + 1);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.kaptan.scheduler.api;
+
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.event.EventSink;
+import dev.kaptan.scheduler.TestPods;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.time.Instant;
+import java.time.InstantSource;
+
+class ApiEvictorTest {
+
+    private static final InstantSource CLOCK =
+            InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z"));
+
+    private final SinglePodApiServer victim = new SinglePodApiServer("node1");
+    private final EventRecorder events =
+            new EventRecorder(
+                    new NoOpEventSink(), "default-scheduler", "", CLOCK, new SimpleMeterRegistry());
+    private final ApiEvictor evictor = new ApiEvictor(victim.client, events, CLOCK);
+
+    @AfterEach
+    void stop() {
+        events.close();
+        victim.close();
+    }
+
+    @Test
+    void aVictimIsMarkedAndDeleted() {
+        evictor.evict(victim.info(), TestPods.of(TestPods.pod("b"), "second-scheduler"));
+        var mark = victim.condition("DisruptionTarget");
+        assertThat(mark.getStatus()).isEqualTo("True");
+        assertThat(mark.getReason()).isEqualTo("PreemptionByScheduler");
+        assertThat(mark.getMessage())
+                .isEqualTo("second-scheduler: preempting to accommodate a higher priority pod");
+        assertThat(mark.getLastTransitionTime()).isEqualTo("2026-01-01T00:00:00Z");
+        assertThat(victim.now().getMetadata().getDeletionTimestamp()).isNotNull();
+    }
+
+    @Test
+    void aVictimThatCannotBeMarkedStays() {
+        var info = victim.info();
+        victim.server.failNext("PATCH", "/status", 409);
+        assertThatThrownBy(() -> evictor.evict(info, TestPods.pod("b"))).isInstanceOf(ApiRequestException.class);
+        assertThat(victim.now().getMetadata().getDeletionTimestamp()).isNull();
+    }
+
+    @Test
+    void aNamesakeOfTheVictimStays() {
+        assertThatThrownBy(() -> evictor.evict(TestPods.pod("a"), TestPods.pod("b")))
+                .isInstanceOf(ApiRequestException.class);
+        assertThat(victim.condition("DisruptionTarget")).isNull();
+        assertThat(victim.now().getMetadata().getDeletionTimestamp()).isNull();
+    }
+
+    private static final class NoOpEventSink implements EventSink {
+        @Override
+        public void create(Event event) {}
+
+        @Override
+        public void repeat(Event event) {}
+    }
+}

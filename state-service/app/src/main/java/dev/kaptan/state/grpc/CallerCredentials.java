@@ -1,0 +1,83 @@
+package dev.kaptan.state.grpc;
+
+import dev.kaptan.service.certificate.CertificateSubject;
+import dev.kaptan.state.store.StateStore;
+
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.inprocess.InProcessSocketAddress;
+
+import org.jspecify.annotations.Nullable;
+
+import java.security.cert.X509Certificate;
+
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/** What a call says about its caller; it is looked at only while authentication is on. */
+record CallerCredentials(Metadata headers, Attributes connection) {
+
+    private static final Context.Key<CallerCredentials> KEY = Context.key("credentials");
+    private static final Metadata.Key<String> TOKEN = key("token");
+
+    /** Where etcd's HTTP clients put the token. */
+    private static final Metadata.Key<String> AUTHORIZATION = key("authorization");
+
+    /** A proxy's certificate does not identify the client behind the proxy. */
+    private static final Metadata.Key<String> PROXIED = key("grpcgateway-accept");
+
+    /** Keeps every call's credentials where {@link #current} finds them. */
+    static ServerInterceptor interceptor(StateStore store) {
+        return new ServerInterceptor() {
+            @Override
+            public <Q, S> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, S> call, Metadata headers, ServerCallHandler<Q, S> next) {
+                if (!store.readLocally().auth().enabled()) {
+                    return next.startCall(call, headers);
+                }
+                var credentials = new CallerCredentials(headers, call.getAttributes());
+                var context = Context.current().withValue(KEY, credentials);
+                return Contexts.interceptCall(context, call, headers, next);
+            }
+        };
+    }
+
+    /** Whether the call comes from this JVM, which could read the store's memory as well. */
+    boolean ofThisProcess() {
+        return connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InProcessSocketAddress;
+    }
+
+    /** Those of the running call; null if it began while authentication was off. */
+    static @Nullable CallerCredentials current() {
+        return KEY.get();
+    }
+
+    @Nullable String token() {
+        var token = headers.get(TOKEN);
+        return token == null ? headers.get(AUTHORIZATION) : token;
+    }
+
+    /** The common name of the client's certificate. */
+    @Nullable String commonName() {
+        var session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+        if (session == null || headers.containsKey(PROXIED)) {
+            return null;
+        }
+        try {
+            return session.getPeerCertificates()[0] instanceof X509Certificate certificate
+                    ? CertificateSubject.of(certificate.getSubjectX500Principal()).user()
+                    : null;
+        } catch (SSLPeerUnverifiedException e) {
+            return null;
+        }
+    }
+
+    private static Metadata.Key<String> key(String name) {
+        return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+    }
+}

@@ -1,9 +1,0 @@
-package dev.kaptan.state.grpc;
-
-/**
- * Statistics of the watch streams.
- *
- * @param slowWatches with events that their clients do not take yet
- * @param sentEvents since the start
- */
-public record WatchTraffic(int streams, int slowWatches, long sentEvents) {}

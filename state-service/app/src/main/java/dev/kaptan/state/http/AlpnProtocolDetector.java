@@ -1,0 +1,49 @@
+package dev.kaptan.state.http;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+
+import java.util.concurrent.Executor;
+
+/**
+ * Detects HTTP/2 by the protocol that client and server have negotiated (ALPN, RFC 7301). {@link
+ * SslHandler} closes the connection if the handshake fails or takes too long.
+ */
+final class AlpnProtocolDetector extends ChannelInboundHandlerAdapter {
+
+    private final ProtocolPipelineConfigurer routes;
+    private final SslContext tls;
+    private final Executor executor;
+
+    AlpnProtocolDetector(ProtocolPipelineConfigurer routes, SslContext tls, Executor executor) {
+        this.routes = routes;
+        this.tls = tls;
+        this.executor = executor;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        var handler = tls.newHandler(context.alloc(), executor);
+        context.pipeline().addBefore(context.name(), null, handler);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
+            fork(context, context.pipeline().get(SslHandler.class));
+        }
+    }
+
+    private void fork(ChannelHandlerContext context, SslHandler handler) {
+        if (ApplicationProtocolNames.HTTP_2.equals(handler.applicationProtocol())) {
+            routes.http2(context, handler.engine().getSession());
+        } else {
+            routes.http1(context);
+        }
+        context.pipeline().remove(this);
+    }
+}

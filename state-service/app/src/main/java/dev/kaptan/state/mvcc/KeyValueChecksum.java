@@ -1,0 +1,34 @@
+package dev.kaptan.state.mvcc;
+
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/** A checksum of keys, the same wherever they are the same. */
+final class KeyValueChecksum {
+
+    private final CRC32C checksum = new CRC32C();
+    private final ByteBuffer numbers = ByteBuffer.allocate(6 * Long.BYTES);
+
+    private KeyValueChecksum() {}
+
+    static int of(OrderStatisticTree<KeyValue> keys) {
+        var hash = new KeyValueChecksum();
+        keys.visit(
+                new KeyRange(new byte[0], null),
+                entry -> {
+                    hash.add(entry);
+                    return true;
+                });
+        return (int) hash.checksum.getValue();
+    }
+
+    private void add(KeyValue entry) {
+        checksum.update(entry.key());
+        checksum.update(entry.value());
+        numbers.clear();
+        numbers.putLong(entry.key().length).putLong(entry.value().length);
+        numbers.putLong(entry.createRevision()).putLong(entry.modRevision());
+        numbers.putLong(entry.version()).putLong(entry.lease());
+        checksum.update(numbers.array());
+    }
+}

@@ -1,0 +1,69 @@
+package dev.kaptan.state.node;
+
+import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.state.mvcc.MvccStore;
+import dev.kaptan.state.mvcc.RequestRejectedException;
+import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.state.store.StateStore;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.function.LongSupplier;
+
+/**
+ * Compacts revisions that are older than the retention time or exceed the retained number, and the
+ * older half of the history whenever it outgrows its share of the heap. Only the leader compacts,
+ * for all members.
+ */
+final class AutoCompactor {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AutoCompactor.class);
+
+    private final StateStore store;
+    private final HistoryRetention retention;
+    private final LongSupplier nanoClock;
+    private long sampledRevision;
+    private long sampledAt;
+
+    AutoCompactor(StateStore store, HistoryRetention retention, LongSupplier nanoClock) {
+        this.store = store;
+        this.retention = retention;
+        this.nanoClock = nanoClock;
+        sample();
+    }
+
+    /** To be called every few seconds, by one thread. */
+    void check() {
+        MvccStore local = store.local();
+        if (local.size().superseded() > retention.bytes()) {
+            compact(local, (local.compactedRevision() + local.revision() + 1) / 2);
+        }
+        if (retention.revisions() > 0) {
+            compact(local, local.revision() - retention.revisions());
+        }
+        if (retention.time().isPositive()
+                && nanoClock.getAsLong() - sampledAt >= retention.time().toNanos()) {
+            compact(local, sampledRevision);
+            sample();
+        }
+    }
+
+    private void sample() {
+        sampledRevision = store.local().revision();
+        sampledAt = nanoClock.getAsLong();
+    }
+
+    private void compact(MvccStore local, long revision) {
+        if (revision <= local.compactedRevision() || !store.status().isLeader()) {
+            return;
+        }
+        try {
+            store.executeLeading(new StoreCommand.Compact(revision));
+        } catch (RequestRejectedException alreadyDone) {
+            LOG.debug("somebody else has compacted beyond revision {}", revision);
+        } catch (ReplicatedLogException e) {
+            LOG.warn("history was not compacted at revision {}: {}", revision, e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.kaptan.state.ratis;
+
+import dev.kaptan.state.codec.Fsync;
+import dev.kaptan.state.log.ReplicatedStateMachine.FrozenState;
+
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Writes a snapshot without a log, from which a restored member starts. It contains no
+ * configuration, so the settings define the members.
+ *
+ * <p>Form (Ratis' RaftStorageDirectory): {@code GROUP/current/raft-meta} with term and vote, {@code
+ * GROUP/sm/snapshot.TERM_INDEX} and its MD5. Without raft-meta Ratis would clear the directory.
+ */
+public final class InitialSnapshotWriter {
+
+    private static final long TERM = 1;
+    private static final long INDEX = 1;
+
+    private InitialSnapshotWriter() {}
+
+    /** Writes it, synced to the disk, into a directory that has no log of this cluster yet. */
+    public static void write(Path directory, String clusterToken, FrozenState state) throws IOException {
+        var group = directory.resolve(new ClusterIdentity(clusterToken).group().getUuid().toString());
+        var current = Files.createDirectories(group.resolve("current"));
+        var machine = Files.createDirectories(group.resolve("sm"));
+        var name = SimpleStateMachineStorage.getSnapshotFileName(TERM, INDEX);
+        SnapshotDirectory.writeFile(machine.resolve(name), TermIndex.valueOf(TERM, INDEX), state);
+        var meta = current.resolve("raft-meta");
+        Files.writeString(meta, "term=%d%nvotedFor=%n".formatted(TERM));
+        ClusterToken.write(directory, clusterToken);
+        for (var path : new Path[] {meta, current, group, directory}) {
+            Fsync.sync(path);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package dev.kaptan.state.ratis;
+
+import java.io.IOException;
+
+/** The other members have removed this member from the cluster. */
+public final class MemberRemovedException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    MemberRemovedException() {
+        super("the member has been permanently removed from the cluster");
+    }
+}

@@ -1,0 +1,14 @@
+package dev.kaptan.state.ratis;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+
+/** The port for peers cannot be listened on. */
+public final class PeerPortInUseException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    PeerPortInUseException(InetSocketAddress listen, IOException cause) {
+        super("cannot listen on " + listen + ": " + cause.getMessage(), cause);
+    }
+}

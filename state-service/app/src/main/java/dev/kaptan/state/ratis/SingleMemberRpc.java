@@ -1,0 +1,105 @@
+package dev.kaptan.state.ratis;
+
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.ServerFactory;
+
+import java.net.InetSocketAddress;
+import java.util.Collection;
+
+/**
+ * The transport of a member that has no peers: it opens no port and starts no thread, which saves
+ * half a second of start-up and a second Netty.
+ */
+final class SingleMemberRpc implements RaftServerRpc {
+
+    /** Ratis finds a transport by the name of its type, which must be that of the class. */
+    static final class SingleMemberRpcType implements RpcType {
+
+        // Ratis makes it by reflection from the property's value.
+        public SingleMemberRpcType() {}
+
+        @Override
+        public String name() {
+            return SingleMemberRpcType.class.getName();
+        }
+
+        @Override
+        public RpcFactory newFactory(Parameters parameters) {
+            return new SingleMemberRpcFactory(this);
+        }
+    }
+
+    private record SingleMemberRpcFactory(RpcType getRpcType) implements ServerFactory {
+        @Override
+        public RaftServerRpc newRaftServerRpc(RaftServer server) {
+            return new SingleMemberRpc(getRpcType);
+        }
+    }
+
+    private final RpcType type;
+
+    private SingleMemberRpc(RpcType type) {
+        this.type = type;
+    }
+
+    @Override
+    public RpcType getRpcType() {
+        return type;
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public InetSocketAddress getInetSocketAddress() {
+        return InetSocketAddress.createUnresolved("localhost", 0);
+    }
+
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> peers) {}
+
+    @Override
+    public void handleException(RaftPeerId peer, Exception cause, boolean reconnect) {}
+
+    @Override
+    public void close() {}
+
+    @Override
+    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) {
+        throw alone();
+    }
+
+    @Override
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
+        throw alone();
+    }
+
+    @Override
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
+        throw alone();
+    }
+
+    @Override
+    public StartLeaderElectionReplyProto startLeaderElection(
+            StartLeaderElectionRequestProto request) {
+        throw alone();
+    }
+
+    private static UnsupportedOperationException alone() {
+        return new UnsupportedOperationException("a single member talks to nobody");
+    }
+}

@@ -1,0 +1,41 @@
+package dev.kaptan.state.store;
+
+import dev.kaptan.state.codec.BytesReader;
+import dev.kaptan.state.codec.BytesWriter;
+import dev.kaptan.state.mvcc.CommandReader;
+import dev.kaptan.state.mvcc.CommandWriter;
+import dev.kaptan.state.mvcc.StoreCommand;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Commands that share a log entry and so a disk sync: their encodings one after another. */
+final class CommandBatchCodec {
+
+    private CommandBatchCodec() {}
+
+    static byte[] encode(StoreCommand command) {
+        var out = new BytesWriter(256);
+        new CommandWriter(out).write(command);
+        return out.toByteArray();
+    }
+
+    static byte[] join(List<byte[]> commands) {
+        if (commands.size() == 1) {
+            return commands.getFirst();
+        }
+        var out = new BytesWriter(commands.stream().mapToInt(each -> each.length).sum());
+        commands.forEach(out::raw);
+        return out.toByteArray();
+    }
+
+    static List<StoreCommand> decode(byte[] entry) {
+        var in = new BytesReader(entry);
+        var reader = new CommandReader(in);
+        var commands = new ArrayList<StoreCommand>();
+        while (in.hasMore()) {
+            commands.add(reader.read());
+        }
+        return commands;
+    }
+}

@@ -1,0 +1,123 @@
+package dev.kaptan.state.postgres;
+
+import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.state.store.CommandOutcome;
+import dev.kaptan.state.store.StagedBatch;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.TransactionException;
+
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Appends a batch: waits for the lock that all instances share, catches up, plans, writes the rows
+ * and commits. The replica shows them after the commit. Not thread-safe.
+ *
+ * <p>If the answer to a commit is lost, the commit may or may not have happened. The next
+ * transaction that holds the lock finds out, because the lost one has ended by then: an entry with
+ * its id is at its index, or never will be.
+ */
+final class BatchAppender {
+
+    private final PostgresDatabase database;
+    private final InMemoryReplica replica;
+    private final BatchWriter writer;
+    private final BatchRepository batches;
+    private final DatabaseRetry retry;
+
+    /** Commit was demanded and not answered. */
+    private static final class UnknownCommitException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+        private final transient AppendAttempt attempt;
+
+        UnknownCommitException(AppendAttempt attempt, RuntimeException cause) {
+            super(cause);
+            this.attempt = attempt;
+        }
+    }
+
+    private record AppendAttempt(StagedBatch planned, @Nullable BatchRow batch) {}
+
+    BatchAppender(PostgresDatabase database, InMemoryReplica replica, DatabaseRetry retry) {
+        this.database = database;
+        this.replica = replica;
+        this.retry = retry;
+        this.writer = new BatchWriter(database);
+        this.batches = database.repository(BatchRepository.class);
+    }
+
+    List<CommandOutcome> append(byte[] entry) {
+        for (; ; ) {
+            try {
+                return publish(retry.withRetries(() -> attempt(entry)));
+            } catch (UnknownCommitException unknown) {
+                if (tookPlace(unknown)) {
+                    return publish(unknown.attempt);
+                }
+            }
+        }
+    }
+
+    private AppendAttempt attempt(byte[] entry) {
+        var written = new AppendAttempt[1];
+        try {
+            return database.write(() -> {
+                var attempt = write(entry);
+                written[0] = attempt;
+                return attempt;
+            });
+        } catch (DataAccessException | TransactionException e) {
+            var attempt = written[0];
+            if (attempt == null || attempt.batch() == null) {
+                throw e;
+            }
+            throw new UnknownCommitException(attempt, e);
+        }
+    }
+
+    private AppendAttempt write(byte[] entry) {
+        var newest = writer.lockNewest();
+        replica.catchUp(newest);
+        var planned = replica.plan(entry);
+        var plan = planned.plan();
+        if (plan.isEmpty() && planned.announcements().isEmpty()) {
+            return new AppendAttempt(planned, null);
+        }
+        var batch =
+                new BatchRow(
+                        newest.index() + 1,
+                        UUID.randomUUID(),
+                        plan.revision(),
+                        plan.compactedRevision());
+        writer.write(batch, planned);
+        return new AppendAttempt(planned, batch);
+    }
+
+    private List<CommandOutcome> publish(AppendAttempt attempt) {
+        if (attempt.batch() != null) {
+            replica.publish(attempt.planned(), attempt.batch());
+        }
+        return attempt.planned().outcomes();
+    }
+
+    private boolean tookPlace(UnknownCommitException unknown) {
+        var batch = unknown.attempt.batch();
+        try {
+            return batch != null && retry.withRetries(() -> stands(batch));
+        } catch (ReplicatedLogException stillUnknown) {
+            throw ReplicatedLogException.timeout(unknown);
+        }
+    }
+
+    private boolean stands(BatchRow batch) {
+        return database.write(() -> {
+            writer.lockNewest();
+            return batches.findById(batch.index())
+                    .filter(row -> row.id().equals(batch.id()))
+                    .isPresent();
+        });
+    }
+}

@@ -1,0 +1,53 @@
+package dev.kaptan.state.postgres;
+
+/**
+ * Deletes rows that are no longer needed: compacted versions, old entries, revoked leases. Works in
+ * small complete steps, so that it blocks no writer and can be interrupted.
+ */
+final class RowSweeper {
+
+    /** Revisions at a time. */
+    private static final int STEP = 2_000;
+
+    /** An instance that is further behind reloads everything. */
+    private static final int KEPT_ENTRIES = 10_000;
+
+    private final PostgresDatabase database;
+    private final ClusterRepository clusters;
+    private final BatchRepository batches;
+    private final RevisionRepository revisions;
+    private final LeaseRepository leases;
+    private final AnnouncementRepository announcements;
+
+    RowSweeper(PostgresDatabase database) {
+        this.database = database;
+        this.clusters = database.repository(ClusterRepository.class);
+        this.batches = database.repository(BatchRepository.class);
+        this.revisions = database.repository(RevisionRepository.class);
+        this.leases = database.repository(LeaseRepository.class);
+        this.announcements = database.repository(AnnouncementRepository.class);
+    }
+
+    /** Throws what the database throws; what was swept until then is done. */
+    void sweep() {
+        var newest = batches.newest();
+        for (long swept = clusters.read().swept(); swept < newest.compacted(); ) {
+            long from = swept;
+            long to = Math.min(from + STEP, newest.compacted());
+            database.write(() -> step(from, to));
+            swept = to;
+        }
+        long oldest = newest.index() - KEPT_ENTRIES;
+        if (oldest > 0) {
+            batches.trim(oldest);
+            leases.trim(oldest);
+            announcements.trim(oldest);
+        }
+    }
+
+    private int step(long from, long to) {
+        int rows = revisions.deleteSuperseded(from, to) + revisions.deleteTombstones(from, to);
+        clusters.sweptTo(to);
+        return rows;
+    }
+}

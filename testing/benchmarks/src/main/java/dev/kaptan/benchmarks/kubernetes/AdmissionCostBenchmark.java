@@ -1,0 +1,159 @@
+package dev.kaptan.benchmarks.kubernetes;
+
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.BenchmarkArguments;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.ClosedLoopLoad;
+import dev.kaptan.benchmarks.MeasurementSample;
+import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * What authorization and admission cost the creation of a Pod: namespaces with and without each
+ * part take turns. No scheduler looks at the Pods.
+ */
+public final class AdmissionCostBenchmark implements Benchmark {
+
+    private static final int ROLES = 1000;
+    private static final int CLIENTS = 8;
+    private static final String RBAC =
+            "/apis/rbac.authorization.k8s.io/v1/namespaces/benchmark-roles/";
+
+    @Override
+    public String name() {
+        return "admission";
+    }
+
+    @Override
+    public String summary() {
+        return "cost of roles, PodSecurity, a quota and ten policies for the creation of a Pod:"
+                + " --pid=PID (of the server) --kubeconfig=FILE --rounds=20 --requests=100";
+    }
+
+    @Override
+    public BenchmarkReport run(BenchmarkArguments arguments) throws InterruptedException {
+        int rounds = arguments.number("rounds", 20);
+        int requests = arguments.number("requests", 100);
+        var server = new ProcessUsage(Long.parseLong(arguments.required("pid")));
+        var spaces = new ArrayList<BenchmarkNamespace>();
+        try (RawApiClient api = RawApiClient.open(arguments)) {
+            try {
+                spaces.add(BenchmarkNamespace.create(api, "benchmark-roles"));
+                createRoles(api);
+                AdmissionScenario.createPolicies(api);
+                var guarded = new EnumMap<AdmissionScenario, BenchmarkNamespace>(AdmissionScenario.class);
+                for (AdmissionScenario guards : AdmissionScenario.values()) {
+                    var space = BenchmarkNamespace.create(api, guards.namespace());
+                    spaces.add(space);
+                    guards.prepare(api, space);
+                    guarded.put(guards, space);
+                }
+                return report(measure(api, guarded, server, rounds, requests));
+            } finally {
+                spaces.forEach(BenchmarkNamespace::close);
+                AdmissionScenario.removePolicies(api);
+            }
+        }
+    }
+
+    private static void createRoles(RawApiClient api) throws InterruptedException {
+        ClosedLoopLoad.times(
+                ROLES,
+                CLIENTS,
+                (_, number) ->
+                        api.ignoringRepetition(() ->
+                                api.post(
+                                        RBAC + "roles",
+                                        """
+                                        {"metadata":{"name":"r%d"},"rules":[{"apiGroups":[""],"resources":["pods","services"],"verbs":["get","list"]}]}\
+                                        """
+                                                .formatted(number))));
+        ClosedLoopLoad.times(
+                2 * ROLES,
+                CLIENTS,
+                (_, number) ->
+                        api.ignoringRepetition(() ->
+                                api.post(
+                                        RBAC + "rolebindings",
+                                        """
+                                        {"metadata":{"name":"b%1$d"},"subjects":[{"kind":"User","name":"user-%1$d"}],
+                                         "roleRef":{"apiGroup":"rbac.authorization.k8s.io","kind":"Role","name":"r%2$d"}}\
+                                        """
+                                                .formatted(number, number % ROLES))));
+    }
+
+    /** What the turns of one namespace came to. */
+    private static final class RoundResults {
+        private final List<Double> medians = new ArrayList<>();
+        private double cpuSeconds;
+        private int requests;
+
+        void add(double median, double cpu, int count) {
+            medians.add(median);
+            cpuSeconds += cpu;
+            requests += count;
+        }
+
+        MeasurementSample latency() {
+            return MeasurementSample.of(medians.stream().mapToDouble(Double::doubleValue).toArray());
+        }
+
+        double cpuMillis() {
+            return 1000 * cpuSeconds / requests;
+        }
+    }
+
+    private static Map<AdmissionScenario, RoundResults> measure(
+            RawApiClient api, Map<AdmissionScenario, BenchmarkNamespace> spaces, ProcessUsage server, int rounds, int requests)
+            throws InterruptedException {
+        var turns = new EnumMap<AdmissionScenario, RoundResults>(AdmissionScenario.class);
+        List<AdmissionScenario> order = new ArrayList<>(spaces.keySet());
+        for (int round = 0; round <= rounds; round++) {
+            for (AdmissionScenario guards : order) {
+                String prefix = "p" + round + "-";
+                String pods = Objects.requireNonNull(spaces.get(guards)).core("pods");
+                ClosedLoopLoad.LoadOperation create =
+                        (_, number) ->
+                                api.postAs(
+                                        guards.asksRoles() ? "" : "system:masters",
+                                        pods,
+                                        pod(prefix + number));
+                double before = server.cpuSeconds();
+                double median = ClosedLoopLoad.times(requests, 1, create).p50Millis();
+                if (round > 0) { // the first one warms up
+                    turns.computeIfAbsent(guards, _ -> new RoundResults())
+                            .add(median, server.cpuSeconds() - before, requests);
+                }
+            }
+            Collections.rotate(order, 1); // none is always first
+        }
+        return turns;
+    }
+
+    private static String pod(String name) {
+        return """
+        {"apiVersion":"v1","kind":"Pod","metadata":{"name":"%s","labels":{"app":"a"}},"spec":{
+         "schedulerName":"none","containers":[{"name":"c","image":"i:1","resources":{"requests":{"cpu":"1m"}}}]}}\
+        """
+                .formatted(name);
+    }
+
+    private static BenchmarkReport report(Map<AdmissionScenario, RoundResults> turns) {
+        var report = BenchmarkReport.of("with", "create, ms", "ratio", "server's CPU, ms", "ratio");
+        RoundResults plain = Objects.requireNonNull(turns.get(AdmissionScenario.NOTHING));
+        turns.forEach((guards, each) ->
+                report.row(
+                        guards.title(),
+                        each.latency().summary(2),
+                        "%.2f".formatted(each.latency().median() / plain.latency().median()),
+                        "%.2f".formatted(each.cpuMillis()),
+                        "%.2f".formatted(each.cpuMillis() / plain.cpuMillis())));
+        return report;
+    }
+}

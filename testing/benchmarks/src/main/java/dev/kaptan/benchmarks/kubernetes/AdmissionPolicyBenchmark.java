@@ -1,0 +1,186 @@
+package dev.kaptan.benchmarks.kubernetes;
+
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.engine.ApiServerConfig;
+import dev.kaptan.api.engine.ApiServerConfig.PortRange;
+import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
+import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
+import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
+import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.BenchmarkArguments;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.MeasurementSample;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What one admission policy costs: rehearsed creations of a Pod under many policies in turn with
+ * the same under none, by an API server within this process.
+ */
+public final class AdmissionPolicyBenchmark implements Benchmark {
+
+    private static final User ADMIN = User.of("benchmark", User.MASTERS_GROUP);
+    private static final String GROUP = "/apis/admissionregistration.k8s.io/v1/";
+    private static final String POD =
+            """
+            {"metadata":{"name":"p","labels":{"app":"a"}},"spec":{"containers":[{"name":"c","image":"i:1"},{"name":"d","image":"i:2"}]}}\
+            """;
+
+    @Override
+    public String name() {
+        return "policies";
+    }
+
+    @Override
+    public String summary() {
+        return "cost of one admission policy, in this process: --policies=100 --rounds=30"
+                + " --requests=200";
+    }
+
+    @Override
+    public BenchmarkReport run(BenchmarkArguments arguments) throws GeneralSecurityException {
+        int policies = arguments.number("policies", 100);
+        int rounds = arguments.number("rounds", 30);
+        int requests = arguments.number("requests", 200);
+        try (ApiServer server = server()) {
+            for (String namespace : List.of("free", "bound")) {
+                post(
+                        server,
+                        "/api/v1/namespaces",
+                        "{\"metadata\":{\"name\":\"%1$s\",\"labels\":{\"policies\":\"%1$s\"}}}"
+                                .formatted(namespace),
+                        false);
+                post(
+                        server,
+                        "/api/v1/namespaces/" + namespace + "/serviceaccounts",
+                        "{\"metadata\":{\"name\":\"default\"}}",
+                        false);
+            }
+            for (int i = 0; i < policies; i++) {
+                create(server, i);
+            }
+            requireRefusal(server);
+            double[] costs = new double[rounds];
+            for (int round = -rounds; round < rounds; round++) { // half of them warm up
+                double free = median(server, "free", requests);
+                double bound = median(server, "bound", requests);
+                if (round >= 0) {
+                    costs[round] = (bound - free) / policies;
+                }
+            }
+            return BenchmarkReport.of("policies", "cost of each, us")
+                    .row(policies, MeasurementSample.of(costs).summary(1));
+        }
+    }
+
+    private static void create(ApiServer server, int number) {
+        post(
+                server,
+                GROUP + "validatingadmissionpolicies",
+                """
+                {"metadata":{"name":"p%1$d"},"spec":{"matchConstraints":{"resourceRules":[{
+                  "apiGroups":[""],"apiVersions":["v1"],"operations":["CREATE"],"resources":["pods"]}]},
+                 "validations":[{"expression":"object.spec.containers.all(c, !has(c.securityContext) || !has(c.securityContext.privileged) || !c.securityContext.privileged)"},
+                  {"expression":"!('forbidden-%1$d' in object.metadata.labels)"}]}}\
+                """
+                        .formatted(number),
+                false);
+        post(
+                server,
+                GROUP + "validatingadmissionpolicybindings",
+                """
+                {"metadata":{"name":"b%1$d"},"spec":{"policyName":"p%1$d","validationActions":["Deny"],
+                 "matchResources":{"namespaceSelector":{"matchLabels":{"policies":"bound"}}}}}\
+                """
+                        .formatted(number),
+                false);
+    }
+
+    /** Policies are read from a cache, which hears of new ones a moment later. */
+    private static void requireRefusal(ApiServer server) {
+        server.serve(request("GET", GROUP + "validatingadmissionpolicybindings", "", false));
+        try {
+            post(
+                    server,
+                    "/api/v1/namespaces/bound/pods",
+                    POD.replace("\"app\"", "\"forbidden-0\""),
+                    true);
+        } catch (ApiException refused) {
+            return;
+        }
+        throw new IllegalStateException("the policies are not at work");
+    }
+
+    /** In microseconds. */
+    private static double median(ApiServer server, String namespace, int requests) {
+        double[] micros = new double[requests];
+        for (int i = 0; i < requests; i++) {
+            long start = System.nanoTime();
+            post(server, "/api/v1/namespaces/" + namespace + "/pods", POD, true);
+            micros[i] = (System.nanoTime() - start) / 1e3;
+        }
+        return MeasurementSample.of(micros).median();
+    }
+
+    private static void post(ApiServer server, String path, String body, boolean rehearsed) {
+        server.serve(request("POST", path, body, rehearsed));
+    }
+
+    private static ApiRequest request(String method, String path, String body, boolean rehearsed) {
+        var query = new QueryParameters(rehearsed ? Map.of("dryRun", List.of("All")) : Map.of());
+        return new ApiRequest(
+                method,
+                RequestInfoFactory.parse(method, path, query),
+                query,
+                "application/json",
+                "application/json",
+                "benchmark",
+                ADMIN,
+                () -> body.getBytes(UTF_8));
+    }
+
+    private static ApiServer server() throws GeneralSecurityException {
+        var generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        var keys = generator.generateKeyPair();
+        Clock clock = Clock.systemUTC();
+        return ApiServer.start(
+                new ApiServerConfig(
+                        new InMemoryKeyValueStore(clock),
+                        ValueTransformer.PLAIN,
+                        clock,
+                        new SecureRandom(),
+                        "10.96.0.0/16",
+                        PortRange.NODE_PORTS,
+                        "127.0.0.1",
+                        6443,
+                        false,
+                        new ServiceAccountKeys(
+                                keys.getPrivate(), keys.getPublic(), "https://localhost"),
+                        List.of(),
+                        AuthorizerOrder.USUAL,
+                        AdmissionConfig.BUILT_IN,
+                        WebhookCaller.NONE,
+                        KubeletStatsReader.NONE,
+                        ComponentHealthReader.NONE,
+                        AggregationConfig.NONE));
+    }
+}

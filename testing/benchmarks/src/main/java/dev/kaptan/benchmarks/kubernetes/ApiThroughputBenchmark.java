@@ -1,0 +1,128 @@
+package dev.kaptan.benchmarks.kubernetes;
+
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.BenchmarkArguments;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.ClosedLoopLoad;
+
+import java.time.Duration;
+
+/** Requests per second on ConfigMaps of one kibibyte, by verb and number of clients. */
+public final class ApiThroughputBenchmark implements Benchmark {
+
+    private static final String FILLING = "x".repeat(1024);
+    private static final int LISTED = 100;
+
+    @Override
+    public String name() {
+        return "api";
+    }
+
+    @Override
+    public String summary() {
+        return "requests/s by verb, and a watch fan-out:"
+                + " --kubeconfig=FILE --clients=1,16,64 --seconds=5 --watchers=100";
+    }
+
+    @Override
+    public BenchmarkReport run(BenchmarkArguments arguments) throws InterruptedException {
+        var time = Duration.ofSeconds(arguments.number("seconds", 5));
+        int watchers = arguments.number("watchers", 100);
+        var report = BenchmarkReport.of("what", "clients", "per second", "p50 / p99, ms");
+        try (RawApiClient api = RawApiClient.open(arguments);
+                var workspace = BenchmarkNamespace.create(api, "benchmark-api")) {
+            for (int clients : arguments.numbers("clients", "1,16,64")) {
+                measure(new ConfigMapRequests(api, workspace, clients), time, clients, report);
+            }
+            if (watchers > 0) {
+                var fanOut = new ApiWatchFanOut(api, workspace, watchers).measure(time);
+                report.row("watch events to " + watchers + " watchers", 1, fanOut, "-");
+            }
+        }
+        return report;
+    }
+
+    private static void measure(ConfigMapRequests verbs, Duration time, int clients, BenchmarkReport report)
+            throws InterruptedException {
+        row(report, "create", ClosedLoopLoad.during(time, clients, verbs::create));
+        row(report, "get", ClosedLoopLoad.during(time, clients, verbs::get));
+        row(report, "list of " + LISTED, ClosedLoopLoad.during(time, clients, verbs::list));
+        row(report, "patch", ClosedLoopLoad.during(time, clients, verbs::patch));
+        row(report, "update", ClosedLoopLoad.during(time, clients, verbs::update));
+        row(report, "delete", ClosedLoopLoad.times(verbs.created(), clients, verbs::delete));
+    }
+
+    private static void row(BenchmarkReport report, String verb, ClosedLoopLoad.LoadResult result) {
+        System.err.println(verb + " " + result);
+        report.row(verb, result.clients(), result.rate(), result.latency());
+    }
+
+    static String configMap(String name, String value) {
+        return """
+        {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s"},"data":{"filling":"%s",\
+        "value":"%s"}}\
+        """
+                .formatted(name, FILLING, value);
+    }
+
+    /** The requests; each client works on names of its own. */
+    private static final class ConfigMapRequests {
+
+        private final RawApiClient api;
+        private final BenchmarkNamespace workspace;
+        private final int clients;
+        private final int[] created;
+
+        ConfigMapRequests(RawApiClient api, BenchmarkNamespace workspace, int clients) {
+            this.api = api;
+            this.workspace = workspace;
+            this.clients = clients;
+            this.created = new int[clients];
+        }
+
+        void create(int client, int number) {
+            api.post(workspace.core("configmaps"), configMap(name(client, number), "new"));
+            created[client] = number + 1;
+        }
+
+        void get(int client, int number) {
+            api.get(path(client, number));
+        }
+
+        void list(int client, int number) {
+            api.get(workspace.core("configmaps?limit=" + LISTED));
+        }
+
+        void patch(int client, int number) {
+            api.patch(
+                    path(client, number),
+                    RawApiClient.MERGE_PATCH,
+                    "{\"data\":{\"value\":\"" + number + "\"}}");
+        }
+
+        void update(int client, int number) {
+            String name = name(client, number % created[client]);
+            api.put(path(client, number), configMap(name, "updated"));
+        }
+
+        void delete(int client, int number) {
+            api.ignoringRepetition(() -> api.delete(path(number % clients, number / clients)));
+        }
+
+        int created() {
+            int most = 0;
+            for (int one : created) {
+                most = Math.max(most, one);
+            }
+            return most * clients;
+        }
+
+        private static String name(int client, int number) {
+            return "c" + client + "-" + number;
+        }
+
+        private String path(int client, int number) {
+            return workspace.core("configmaps/" + name(client, number % created[client]));
+        }
+    }
+}

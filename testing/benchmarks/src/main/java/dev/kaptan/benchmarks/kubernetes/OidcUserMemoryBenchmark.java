@@ -1,0 +1,116 @@
+package dev.kaptan.benchmarks.kubernetes;
+
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.BenchmarkArguments;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.ClosedLoopLoad;
+import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+
+/**
+ * What a server keeps of many users of an identity provider, each of whom asks for something once.
+ */
+public final class OidcUserMemoryBenchmark implements Benchmark {
+
+    private static final int CLIENTS = 4;
+    private static final int UNAUTHORIZED = 401;
+
+    @Override
+    public String name() {
+        return "users";
+    }
+
+    @Override
+    public String summary() {
+        return "memory of a server with many OpenID Connect users: --data-dir=DIR and --pid=PID (of"
+                + " the server) --server=https://127.0.0.1:6443 --count=10000 --port=18443";
+    }
+
+    @Override
+    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
+        Path data = Path.of(arguments.required("data-dir"));
+        int port = arguments.number("port", 18_443);
+        int count = arguments.number("count", 10_000);
+        String server = arguments.text("server", "https://127.0.0.1:6443");
+        requireKnown(data, port);
+        var process = new ProcessUsage(Long.parseLong(arguments.required("pid")));
+        var report = BenchmarkReport.of("users", "heap alive, MB", "resident, MB");
+        try (var provider = new FakeOidcProvider(data.resolve("pki"), port);
+                var client = HttpClient.newBuilder().sslContext(provider.clients()).build()) {
+            ask(client, provider, server, "warm-up-", count / 10);
+            measure(0, process, report);
+            ask(client, provider, server, "user-", count);
+            measure(count, process, report);
+        }
+        return report;
+    }
+
+    /** The server reads the file when it starts. */
+    private static void requireKnown(Path data, int port) throws IOException {
+        Path file = data.resolve("authentication.yaml");
+        String issuer = FakeOidcProvider.issuer(port);
+        if (!Files.exists(file)) {
+            String authority =
+                    Files.readString(data.resolve("pki/ca.crt"))
+                            .lines()
+                            .collect(Collectors.joining("\n      "));
+            Files.writeString(
+                    file,
+                    """
+                    apiVersion: apiserver.config.k8s.io/v1
+                    kind: AuthenticationConfiguration
+                    jwt:
+                    - issuer:
+                        url: %s
+                        audiences: [kaptan]
+                        certificateAuthority: |
+                          %s
+                      claimMappings:
+                        username: {claim: sub, prefix: "oidc:"}
+                        groups: {claim: groups, prefix: "oidc:"}
+                    """
+                            .formatted(issuer, authority));
+        } else if (Files.readString(file).contains(issuer)) {
+            return;
+        }
+        throw new IllegalArgumentException(
+                "start the server again, with %s for the issuer %s and nothing else"
+                        .formatted(file, issuer));
+    }
+
+    private static void ask(
+            HttpClient client, FakeOidcProvider provider, String server, String prefix, int count)
+            throws InterruptedException {
+        ClosedLoopLoad.times(
+                count,
+                CLIENTS,
+                (_, number) -> {
+                    var request =
+                            HttpRequest.newBuilder(URI.create(server + "/api/v1/pods"))
+                                    .header(
+                                            "Authorization",
+                                            "Bearer " + provider.token(prefix + number))
+                                    .build();
+                    int code = client.send(request, BodyHandlers.discarding()).statusCode();
+                    if (code == UNAUTHORIZED) {
+                        throw new IllegalStateException("the server does not know the user");
+                    }
+                });
+    }
+
+    private static void measure(int users, ProcessUsage process, BenchmarkReport report)
+            throws IOException, InterruptedException {
+        report.row(
+                users,
+                "%.1f".formatted(process.aliveHeapBytes() / 1e6),
+                process.residentMegabytes());
+    }
+}

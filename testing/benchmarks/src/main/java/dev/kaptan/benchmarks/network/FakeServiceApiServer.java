@@ -1,0 +1,107 @@
+package dev.kaptan.benchmarks.network;
+
+import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.Credentials;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** As much of an API server as informers of Services ask: two lists, and watches of them. */
+final class FakeServiceApiServer implements AutoCloseable {
+
+    private static final String SLICES = "/apis/discovery.k8s.io/v1/endpointslices";
+
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final List<OutputStream> watchesOfSlices = new CopyOnWriteArrayList<>();
+    private final CountDownLatch over = new CountDownLatch(1);
+    private int version = 1;
+
+    private FakeServiceApiServer(HttpServer server) {
+        this.server = server;
+    }
+
+    static FakeServiceApiServer of(SampleServices services) throws IOException {
+        System.setProperty("sun.net.httpserver.nodelay", "true"); // else events wait for ACKs
+        var server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        var api = new FakeServiceApiServer(server);
+        server.setExecutor(api.threads);
+        byte[] list = services.services().getBytes(UTF_8);
+        byte[] slices = services.slices().getBytes(UTF_8);
+        server.createContext("/api/v1/services", exchange -> api.answer(exchange, list));
+        server.createContext(SLICES, exchange -> api.answer(exchange, slices));
+        server.start();
+        return api;
+    }
+
+    /** A client of such a server, whatever process it is in. */
+    static KubernetesClient connect(String url) {
+        return ApiConnection.open(
+                new Credentials.Explicit(url, null, null, null, null), "benchmark");
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    private void answer(HttpExchange exchange, byte[] list) throws IOException {
+        try (exchange) {
+            if (exchange.getRequestURI().getQuery().contains("watch=true")) {
+                watch(exchange);
+            } else {
+                exchange.sendResponseHeaders(200, list.length);
+                exchange.getResponseBody().write(list);
+            }
+        }
+    }
+
+    /** Begins with a bookmark, which also sends the headers. */
+    private void watch(HttpExchange exchange) throws IOException {
+        exchange.sendResponseHeaders(200, 0);
+        var body = exchange.getResponseBody();
+        send(body, "BOOKMARK", "{\"metadata\":{\"resourceVersion\":\"1\"}}");
+        if (exchange.getRequestURI().getPath().equals(SLICES)) {
+            watchesOfSlices.add(body);
+        }
+        try {
+            over.await();
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Tells everybody that another Pod is the first endpoint of a Service. */
+    void replaceEndpoint(int service, String address) throws IOException {
+        var slice = SampleServices.slice(service, address, ++version);
+        for (var watch : watchesOfSlices) {
+            send(watch, "MODIFIED", slice);
+        }
+    }
+
+    private static void send(OutputStream watch, String type, String object) throws IOException {
+        watch.write("{\"type\":\"%s\",\"object\":%s}\n".formatted(type, object).getBytes(UTF_8));
+        watch.flush();
+    }
+
+    @Override
+    public void close() {
+        over.countDown();
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

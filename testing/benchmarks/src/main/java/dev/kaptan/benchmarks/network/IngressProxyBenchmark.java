@@ -1,0 +1,102 @@
+package dev.kaptan.benchmarks.network;
+
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.BenchmarkArguments;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.ClosedLoopLoad;
+import dev.kaptan.benchmarks.process.Directories;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Requests through the proxy of Ingresses, in turn with nginx as a reverse proxy to the same Pods.
+ */
+public final class IngressProxyBenchmark implements Benchmark {
+
+    /** What a proxy came to in one round. */
+    private record RoundResult(ClosedLoopLoad.LoadResult load, double cpuMicros, double megabytes) {
+
+        /** With connections of its own: servers end those that rest for long. */
+        static RoundResult of(HttpServerProcess server, int clients, Duration time)
+                throws IOException, InterruptedException {
+            try (var connected = new HttpLoadClients(server, clients)) {
+                double before = server.cpuSeconds();
+                var load = connected.during(time);
+                double cpu = server.cpuSeconds() - before;
+                double requests = load.perSecond() * time.toMillis() / 1e3;
+                return new RoundResult(load, cpu / requests * 1e6, server.megabytes());
+            }
+        }
+    }
+
+    @Override
+    public String name() {
+        return "ingress";
+    }
+
+    @Override
+    public String summary() {
+        return "requests through the proxy of Ingresses beside nginx in turn: --nginx=nginx"
+                + " --clients=32 --rounds=7 --seconds=3 --warm-up=50000 (requests that do not"
+                + " count)";
+    }
+
+    @Override
+    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
+        var program = arguments.text("nginx", "nginx");
+        int clients = arguments.number("clients", 32);
+        int rounds = arguments.number("rounds", 7);
+        int warmUp = arguments.number("warm-up", 50_000);
+        var time = Duration.ofSeconds(arguments.number("seconds", 3));
+        var own = new ArrayList<RoundResult>();
+        var others = new ArrayList<RoundResult>();
+        var directory = Files.createTempDirectory("kaptan-ingress");
+        int port = HttpServerProcess.freePort();
+        int second = HttpServerProcess.freePort();
+        while (second == port) {
+            second = HttpServerProcess.freePort();
+        }
+        try (var pods = HttpServerProcess.pods(program, sub(directory, "pods"), port, second);
+                var listening = new HttpLoadClients(pods, 1);
+                var kaptan = HttpServerProcess.own(port, second);
+                var nginx = HttpServerProcess.nginx(program, sub(directory, "proxy"), port, second)) {
+            warmUp(kaptan, clients, warmUp);
+            warmUp(nginx, clients, warmUp);
+            for (int i = 0; i < rounds; i++) {
+                var round = RoundResult.of(kaptan, clients, time);
+                var other = RoundResult.of(nginx, clients, time);
+                System.err.println(i + " " + round + " " + other);
+                own.add(round);
+                others.add(other);
+            }
+        } finally {
+            Directories.delete(directory);
+        }
+        return report(own, others);
+    }
+
+    private static void warmUp(HttpServerProcess server, int clients, int requests)
+            throws IOException, InterruptedException {
+        try (var connected = new HttpLoadClients(server, clients)) {
+            connected.warmUp(requests);
+        }
+    }
+
+    private static Path sub(Path directory, String name) throws IOException {
+        return Files.createDirectory(directory.resolve(name));
+    }
+
+    private static BenchmarkReport report(List<RoundResult> own, List<RoundResult> others) {
+        return BenchmarkReport.of("what", "kaptan", "nginx", "times")
+                .compare("requests per second", own, others, round -> round.load().perSecond(), 0)
+                .compare("p50, ms", own, others, round -> round.load().p50Millis(), 2)
+                .compare("p99, ms", own, others, round -> round.load().p99Millis(), 2)
+                .compare("proxy's CPU, us a request", own, others, RoundResult::cpuMicros, 1)
+                .compare("memory for the proxy, MB", own, others, RoundResult::megabytes, 0);
+    }
+}

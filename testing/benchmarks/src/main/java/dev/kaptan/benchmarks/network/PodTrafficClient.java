@@ -1,0 +1,26 @@
+package dev.kaptan.benchmarks.network;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Scanner;
+
+/**
+ * Counts what each line of its standard input says, such as {@code ROUND_TRIPS 10.96.0.1 80 1000}
+ * (milliseconds), and prints how many there were in a second.
+ */
+public final class PodTrafficClient {
+
+    private PodTrafficClient() {}
+
+    public static void main(String[] words) throws IOException {
+        try (var input = new Scanner(System.in)) {
+            while (input.hasNext()) {
+                var traffic = TrafficPattern.valueOf(input.next());
+                var server = new InetSocketAddress(input.next(), input.nextInt());
+                long begun = System.nanoTime();
+                double count = traffic.until(begun + input.nextLong() * 1_000_000, server);
+                System.out.println(count / ((System.nanoTime() - begun) / 1e9));
+            }
+        }
+    }
+}

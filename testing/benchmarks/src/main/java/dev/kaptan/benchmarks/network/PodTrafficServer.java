@@ -1,0 +1,42 @@
+package dev.kaptan.benchmarks.network;
+
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+
+/** Gives each client of its port bytes without end, or its own bytes back. */
+public final class PodTrafficServer {
+
+    private PodTrafficServer() {}
+
+    /**
+     * @param words the port
+     */
+    public static void main(String[] words) throws IOException {
+        try (var server = new ServerSocket(Integer.parseInt(words[0]))) {
+            while (true) {
+                var client = server.accept();
+                Thread.ofVirtual().start(() -> serve(client));
+            }
+        }
+    }
+
+    private static void serve(Socket client) {
+        try (client) {
+            client.setTcpNoDelay(true);
+            var input = client.getInputStream();
+            var output = client.getOutputStream();
+            if (input.read() == TrafficPattern.MEGABYTES.ordinal()) {
+                var part = new byte[TrafficPattern.PART];
+                while (true) {
+                    output.write(part);
+                }
+            }
+            for (int next = input.read(); next >= 0; next = input.read()) {
+                output.write(next);
+            }
+        } catch (IOException left) {
+            // the client has what it wants
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package dev.kaptan.benchmarks.network;
+
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.SkippedObjectListener;
+import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.proxy.HostAccess;
+import dev.kaptan.network.proxy.ProxySettings;
+import dev.kaptan.network.proxy.RuleSource;
+import dev.kaptan.network.proxy.ServiceProxy;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Set;
+
+/** The service proxy as a node's agent has it, which knows all Services before it starts. */
+final class ServiceProxyFixture implements AutoCloseable {
+
+    static final String TABLE = "kaptan";
+
+    private static final Duration LISTS_WITHIN = Duration.ofMinutes(2);
+
+    private final KubernetesClient client;
+    private final SharedInformers informers;
+    private final ControllerFactory controllers;
+    private final ServiceProxy proxy;
+
+    ServiceProxyFixture(String url, HostAccess host) throws InterruptedException {
+        var clock = InstantSource.system();
+        client = FakeServiceApiServer.connect(url);
+        informers = new SharedInformers(client, SkippedObjectListener.toLog());
+        controllers = new ControllerFactory(new SimpleMeterRegistry(), clock, "benchmark");
+        proxy =
+                ServiceProxy.on(
+                        host,
+                        marks -> {},
+                        new ProxySettings(
+                                TABLE,
+                                SampleServices.POD_NETWORK,
+                                SampleServices.SERVICE_NETWORK,
+                                null,
+                                Set.of(SampleServices.NODE),
+                                null,
+                                true),
+                        informers,
+                        controllers,
+                        RuleSource.NONE,
+                        () -> "",
+                        new WarningEvents((object, reason, message) -> {}, clock));
+        informers.start();
+        if (!informers.awaitSync(LISTS_WITHIN)) {
+            throw new IllegalStateException("no lists within " + LISTS_WITHIN);
+        }
+    }
+
+    void start() {
+        proxy.start();
+    }
+
+    /** The rules stay, as they do when an agent ends. */
+    @Override
+    public void close() {
+        proxy.close();
+        controllers.close();
+        informers.close();
+        client.close();
+    }
+}

@@ -1,0 +1,129 @@
+package dev.kaptan.benchmarks.network;
+
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.BenchmarkArguments;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.MeasurementSample;
+import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How soon the rules of Services are in place: all of them after a restart of the machine, in turn
+ * with the same Services in kube-proxy's manner, and one endpoint that changes.
+ */
+public final class ServiceRulesBenchmark implements Benchmark {
+
+    /** Longer than a change takes, so that each has a transaction of its own. */
+    private static final long PAUSE_MILLIS = 30;
+
+    @Override
+    public String name() {
+        return "services";
+    }
+
+    @Override
+    public String summary() {
+        return "rules of Services after a restart and after a change, in a network namespace of"
+                + " its own, as root: --services=10000 --rounds=3 --few=100 --changes=100";
+    }
+
+    @Override
+    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
+        var many = new SampleServices(arguments.number("services", 10_000));
+        var few = new SampleServices(arguments.number("few", 100));
+        int rounds = arguments.number("rounds", 3);
+        int changes = arguments.number("changes", 100);
+        var report = restarts(many, rounds);
+        var changed =
+                BenchmarkReport.of(
+                        "Services",
+                        "from the watch event of one endpoint to its rule, ms",
+                        "p99, ms",
+                        "of it nft, ms");
+        for (var services : List.of(few, many)) {
+            change(services, changes, changed);
+        }
+        report.followedBy(changed);
+        return report;
+    }
+
+    private static BenchmarkReport restarts(SampleServices services, int rounds)
+            throws IOException, InterruptedException {
+        var agent = new ProcessUsage(ProcessHandle.current().pid());
+        var whole = new double[rounds];
+        var cpu = new double[rounds];
+        var nft = new double[rounds];
+        var chains = new double[rounds];
+        var ratios = new double[rounds];
+        String script = KubeProxyStyleRules.of(services);
+        try (var api = FakeServiceApiServer.of(services)) {
+            for (int i = 0; i < rounds; i++) {
+                try (var host = NetworkNamespaceHost.create("services");
+                        var proxy = new ServiceProxyFixture(api.url(), host)) {
+                    double before = agent.cpuSeconds();
+                    long begun = System.nanoTime();
+                    proxy.start();
+                    var change = host.await(SampleServices.address(services.count() - 1) + " ");
+                    whole[i] = (change.ended() - begun) / 1e9;
+                    cpu[i] = agent.cpuSeconds() - before;
+                    nft[i] = change.seconds();
+                }
+                try (var host = NetworkNamespaceHost.create("chains")) {
+                    chains[i] = host.load(script).seconds();
+                }
+                ratios[i] = chains[i] / nft[i];
+                System.err.printf(
+                        "round %d: %.2f s, CPU %.2f s, nft %.2f s; chains %.2f s%n",
+                        i, whole[i], cpu[i], nft[i], chains[i]);
+            }
+        }
+        return BenchmarkReport.of(
+                        "Services",
+                        "from known lists to rules, s",
+                        "of it nft, s",
+                        "the agent's CPU, s",
+                        "the same the first time, s",
+                        "nft with a chain for each Service, s",
+                        "times as long")
+                .row(
+                        services.count(),
+                        MeasurementSample.of(whole).summary(2),
+                        MeasurementSample.of(nft).summary(2),
+                        MeasurementSample.of(cpu).summary(2),
+                        String.format(Locale.ROOT, "%.2f", cpu[0]),
+                        MeasurementSample.of(chains).summary(1),
+                        MeasurementSample.of(ratios).summary(0));
+    }
+
+    private static void change(SampleServices services, int changes, BenchmarkReport report)
+            throws IOException, InterruptedException {
+        var whole = new double[changes];
+        var nft = new double[changes];
+        try (var host = NetworkNamespaceHost.create("changes");
+                var api = FakeServiceApiServer.of(services);
+                var proxy = new ServiceProxyFixture(api.url(), host)) {
+            proxy.start();
+            host.await(SampleServices.address(services.count() - 1) + " ");
+            for (int i = -changes; i < changes; i++) { // half of them warm up
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                String endpoint = SampleServices.spareEndpoint(i + changes);
+                long begun = System.nanoTime();
+                api.replaceEndpoint((i + changes) % services.count(), endpoint);
+                var change = host.await(endpoint + " ");
+                if (i >= 0) {
+                    whole[i] = (change.ended() - begun) / 1e6;
+                    nft[i] = change.seconds() * 1e3;
+                }
+            }
+        }
+        report.row(
+                services.count(),
+                MeasurementSample.of(whole).summary(1),
+                String.format(Locale.ROOT, "%.1f", MeasurementSample.of(whole).quantile(0.99)),
+                MeasurementSample.of(nft).summary(1));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.kaptan.benchmarks.process;
+
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.BenchmarkArguments;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.MeasurementSample;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** How long {@code ./kaptan up} takes until it says that the cluster is ready. */
+public final class StartupBenchmark implements Benchmark {
+
+    @Override
+    public String name() {
+        return "startup";
+    }
+
+    @Override
+    public String summary() {
+        return "./kaptan up until ready, in a data directory of its own:"
+                + " --rounds=5 --port=16443 --state-port=12379";
+    }
+
+    @Override
+    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
+        int rounds = arguments.number("rounds", 5);
+        Path data = Files.createTempDirectory("kaptan-benchmark");
+        var launcher =
+                new KaptanLauncher(
+                        KaptanLauncher.OWN,
+                        data,
+                        arguments.number("port", 16443),
+                        arguments.number("state-port", 12379));
+        var seconds = new double[rounds + 1];
+        try {
+            for (int i = 0; i <= rounds; i++) {
+                seconds[i] = up(launcher);
+                System.err.printf("up %d: %.2f s%n", i, seconds[i]);
+                launcher.run("down");
+            }
+        } finally {
+            launcher.run("reset");
+        }
+        MeasurementSample again = MeasurementSample.of(Arrays.copyOfRange(seconds, 1, seconds.length));
+        return BenchmarkReport.of("first up, new data, s", "further ups, s")
+                .row(MeasurementSample.of(seconds[0]).summary(2), again.summary(2));
+    }
+
+    private static double up(KaptanLauncher launcher) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        launcher.run("up");
+        return (System.nanoTime() - start) / 1e9;
+    }
+}

@@ -1,0 +1,187 @@
+package dev.kaptan.benchmarks.scheduler;
+
+import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
+import dev.kaptan.scheduler.framework.NodeSampling;
+import dev.kaptan.scheduler.framework.Preemption;
+import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
+import dev.kaptan.scheduler.loop.ApiExecutor;
+import dev.kaptan.scheduler.loop.Scheduler;
+import dev.kaptan.scheduler.loop.SchedulerMetrics;
+import dev.kaptan.scheduler.loop.SchedulerPorts;
+import dev.kaptan.scheduler.loop.SchedulingReporter;
+import dev.kaptan.scheduler.model.AffinityTerm;
+import dev.kaptan.scheduler.model.NodeDescription;
+import dev.kaptan.scheduler.model.PodAffinityTerms;
+import dev.kaptan.scheduler.model.PodId;
+import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.PodResourceDemand;
+import dev.kaptan.scheduler.model.PodSchedulingState;
+import dev.kaptan.scheduler.model.PodSelector;
+import dev.kaptan.scheduler.model.Resources;
+import dev.kaptan.scheduler.model.SchedulingConstraints;
+import dev.kaptan.scheduler.model.SelectorRequirement;
+import dev.kaptan.scheduler.plugins.StandardPlugins;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/** Schedules a number of Pods once. */
+final class SchedulingRound {
+
+    private static final int OWNERS = 20;
+
+    /** Pods that must be apart have "yes" here. */
+    private static final String APART = "apart";
+
+    private static final SchedulingConstraints APART_FROM_OTHERS =
+            new SchedulingConstraints(
+                    Map.of(),
+                    null,
+                    List.of(),
+                    List.of(),
+                    new PodAffinityTerms(
+                            List.of(),
+                            List.of(
+                                    new AffinityTerm(
+                                            new PodSelector(
+                                                    List.of(
+                                                            new SelectorRequirement(
+                                                                    APART,
+                                                                    SelectorRequirement.Operator.IN,
+                                                                    Set.of("yes")))),
+                                            Set.of("default"),
+                                            PodSelector.NOTHING,
+                                            "kubernetes.io/hostname")),
+                            List.of(),
+                            List.of()));
+
+    private final SchedulingWorkload shape;
+    private final Map<String, PodInfo> pods = new ConcurrentHashMap<>();
+    private final CountDownLatch bound;
+    private final Scheduler scheduler;
+
+    SchedulingRound(SchedulingWorkload shape, int seed) {
+        this.shape = shape;
+        this.bound = new CountDownLatch(shape.pods());
+        for (int i = 0; i < shape.pods(); i++) {
+            PodInfo pod = pod(i);
+            this.pods.put(pod.uid(), pod);
+        }
+        this.scheduler =
+                new Scheduler(
+                        "default-scheduler",
+                        new SchedulingAlgorithm(
+                                StandardPlugins.filters(),
+                                StandardPlugins.scores(),
+                                NodeSampling.ADAPTIVE,
+                                new SplittableRandom(seed)),
+                        new Preemption(
+                                StandardPlugins.filters(),
+                                DisruptionBudgetLookup.NONE,
+                                new SplittableRandom(seed)),
+                        new SchedulerPorts(this::confirm, (victim, preemptor) -> {}, new ErrorOnlyReporter()),
+                        new ApiExecutor(Executors.newVirtualThreadPerTaskExecutor(), 32),
+                        new SchedulerMetrics(
+                                new SimpleMeterRegistry(),
+                                InstantSource.system(),
+                                "default-scheduler"),
+                        InstantSource.system());
+    }
+
+    double podsPerSecond() throws InterruptedException {
+        for (int i = 0; i < shape.nodes(); i++) {
+            scheduler.intake().nodeSeen(node(i, 0));
+        }
+        pods.values().forEach(scheduler.intake()::podSeen);
+        Thread news = Thread.ofPlatform().daemon().start(this::sendHeartbeats);
+        long start = System.nanoTime();
+        Thread loop = Thread.ofPlatform().daemon().start(scheduler::run);
+        bound.await();
+        double seconds = (System.nanoTime() - start) / 1e9;
+        loop.interrupt();
+        news.interrupt();
+        loop.join();
+        return pods.size() / seconds;
+    }
+
+    /** What the informer does when the API has taken a binding. */
+    private void confirm(PodId name, String nodeName) {
+        PodInfo pod = Objects.requireNonNull(pods.get(name.uid()));
+        scheduler.intake().podSeen(pod.boundTo(nodeName));
+        bound.countDown();
+    }
+
+    private void sendHeartbeats() {
+        for (int i = 0; shape.heartbeats() > 0; i++) {
+            scheduler.intake().nodeSeen(node(i % shape.nodes(), i % 2));
+            try {
+                TimeUnit.NANOSECONDS.sleep(1_000_000_000L / shape.heartbeats());
+            } catch (InterruptedException over) {
+                return;
+            }
+        }
+    }
+
+    /** As kwok's: 32 cores, 256 GiB, 110 Pods. A changed label is news that others must hear. */
+    private NodeDescription node(int number, int generation) {
+        String name = "node-" + number;
+        return new NodeDescription(
+                name,
+                Map.of(
+                        "kubernetes.io/hostname",
+                        name,
+                        "generation",
+                        Integer.toString(generation),
+                        "topology.kubernetes.io/zone",
+                        "zone-" + number % shape.zones()),
+                List.of(),
+                false,
+                NodeDescription.Readiness.READY,
+                new Resources(32_000, 256L << 30, 100L << 30, Map.of()),
+                110,
+                Map.of());
+    }
+
+    private PodInfo pod(int number) {
+        boolean apart = shape.isApart(number);
+        var requests = new Resources(100, 500L << 20, 0, Map.of());
+        return new PodInfo(
+                new PodId("default", "pod-" + number, "uid-" + number),
+                Map.of("app", "app-" + number % OWNERS, APART, apart ? "yes" : "no"),
+                "owner-" + number % OWNERS,
+                0,
+                true,
+                "default-scheduler",
+                new PodResourceDemand(requests, 100, 500L << 20, List.of(), List.of("nginx:1.27")),
+                apart ? APART_FROM_OTHERS : SchedulingConstraints.NONE,
+                PodSchedulingState.NEW);
+    }
+
+    private static final class ErrorOnlyReporter implements SchedulingReporter {
+
+        @Override
+        public void scheduled(PodInfo pod, String nodeName) {}
+
+        @Override
+        public void unschedulable(PodInfo pod, String message, @Nullable String node) {
+            System.err.println(pod.name() + ": " + message);
+        }
+
+        @Override
+        public void failed(PodInfo pod, String message) {
+            System.err.println(pod.name() + ": " + message);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.kaptan.benchmarks.scheduler;
+
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.MeasurementSample;
+import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Rounds of one shape, of which the first warms up. */
+final class SchedulingRounds {
+
+    private final SchedulingWorkload shape;
+    private final ProcessUsage process = new ProcessUsage(ProcessHandle.current().pid());
+    private final List<Double> rates = new ArrayList<>();
+    private final List<Double> ratesOfCpu = new ArrayList<>();
+
+    SchedulingRounds(SchedulingWorkload shape) {
+        this.shape = shape;
+    }
+
+    void run(int number) throws InterruptedException {
+        var round = new SchedulingRound(shape, number);
+        double before = process.cpuSeconds();
+        double rate = round.podsPerSecond();
+        double cpu = process.cpuSeconds() - before;
+        System.err.printf(
+                "round %d, %d apart: %.0f pods/s, %.2f s of CPU%n",
+                number, shape.podsApart(), rate, cpu);
+        if (number > 0) {
+            rates.add(rate);
+            ratesOfCpu.add(shape.pods() / cpu);
+        }
+    }
+
+    void report(BenchmarkReport report) {
+        report.row(
+                shape.nodes(),
+                shape.pods(),
+                shape.podsApart(),
+                shape.zones(),
+                shape.heartbeats(),
+                summary(rates),
+                summary(ratesOfCpu));
+    }
+
+    private static String summary(List<Double> values) {
+        return MeasurementSample.of(values.stream().mapToDouble(Double::doubleValue).toArray()).summary(0);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.kaptan.benchmarks.servers;
+
+import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.Credentials;
+
+import io.fabric8.kubernetes.client.internal.SSLUtils;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+
+import javax.net.ssl.SSLContext;
+
+/** A port on loopback, and the certificates by which a client is let in there. */
+record ApiServerEndpoint(int port, SSLContext tls) {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    static ApiServerEndpoint of(int port, Path kubeconfig) throws IOException {
+        try (var client = ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "benchmark")) {
+            var config = client.getConfiguration();
+            var tls = SSLContext.getInstance("TLS");
+            tls.init(SSLUtils.keyManagers(config), SSLUtils.trustManagers(config), null);
+            return new ApiServerEndpoint(port, tls);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the certificates of " + kubeconfig + " cannot be used", e);
+        }
+    }
+
+    RawHttpConnection connect() throws IOException {
+        var socket = tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout((int) PATIENCE.toMillis());
+        return new RawHttpConnection(socket);
+    }
+
+    /** Returns the size of the first answer with a status of 2xx. */
+    long await(String path) throws IOException, InterruptedException {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try (var connection = connect()) {
+                return connection.get(path);
+            } catch (IOException notYet) {
+                if (System.nanoTime() > end) {
+                    throw notYet;
+                }
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+}

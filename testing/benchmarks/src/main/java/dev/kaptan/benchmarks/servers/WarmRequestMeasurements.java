@@ -1,0 +1,136 @@
+package dev.kaptan.benchmarks.servers;
+
+import dev.kaptan.benchmarks.BenchmarkArguments;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.ClosedLoopLoad;
+import dev.kaptan.benchmarks.MeasurementSample;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/** Requests on one kind while both servers run. Each round has objects of its own. */
+final class WarmRequestMeasurements {
+
+    private static final int LISTS = 3;
+    private static final int GETS_OF_AN_OBJECT = 4;
+    private static final int CHANGES = 200;
+
+    private final List<ServerUnderTest> servers;
+    private final int warmUp;
+    private final int rounds;
+    private final int requests;
+    private final int clients;
+    private final int watchers;
+    private List<ApiServerEndpoint> endpoints = List.of();
+
+    /**
+     * @param cpuMicros of all the server's processes, for each request
+     */
+    private record RoundMeasurement(ClosedLoopLoad.LoadResult load, double cpuMicros) {}
+
+    @FunctionalInterface
+    private interface RoundWorkload {
+        ClosedLoopLoad.LoadResult run(ApiServerEndpoint server, int round) throws IOException, InterruptedException;
+    }
+
+    @FunctionalInterface
+    private interface ObjectRequest {
+        void send(RawHttpConnection connection, String name) throws IOException;
+    }
+
+    WarmRequestMeasurements(List<ServerUnderTest> servers, BenchmarkArguments arguments) {
+        this.servers = servers;
+        warmUp = arguments.number("warm-up", 4);
+        rounds = arguments.number("rounds", 3);
+        requests = arguments.number("requests", 4000);
+        clients = arguments.number("clients", 16);
+        watchers = arguments.number("watchers", 100);
+    }
+
+    BenchmarkReport measure(BenchmarkResource kind) throws IOException, InterruptedException {
+        endpoints = List.of(servers.getFirst().start(), servers.getLast().start());
+        for (var endpoint : endpoints) {
+            kind.define(endpoint);
+        }
+        var report =
+                BenchmarkReport.of(
+                        kind.title(),
+                        "Kaptan, per second",
+                        "the other",
+                        "times as many",
+                        "times the p99",
+                        "times the CPU");
+        onObjects(report, "create", 1, kind::create);
+        onObjects(report, "get", GETS_OF_AN_OBJECT, kind::get);
+        onObjects(report, "merge patch", 1, (to, name) -> kind.patch(to, name, "patched"));
+        onObjects(report, "server-side apply", 1, kind::apply);
+        compare(
+                report,
+                "list of " + (warmUp + rounds) * requests,
+                LISTS,
+                (server, _) -> load(server, 1, LISTS, (to, _) -> to.get(kind.path())));
+        compare(
+                report,
+                "events at " + watchers + " watchers",
+                CHANGES * watchers,
+                (server, round) ->
+                        new WatchLatencyMeasurement(kind, "watched-" + round, CHANGES)
+                                .measure(server, watchers));
+        report.followedBy(
+                BenchmarkReport.of("after these requests", "Kaptan", "the other", "times")
+                        .compare(
+                                "resident memory, MB",
+                                List.of(servers.getFirst()),
+                                List.of(servers.getLast()),
+                                ServerUnderTest::residentMegabytes,
+                                0));
+        return report;
+    }
+
+    private void onObjects(BenchmarkReport report, String verb, int timesEach, ObjectRequest request)
+            throws IOException, InterruptedException {
+        int total = timesEach * requests;
+        compare(
+                report,
+                verb,
+                total,
+                (server, round) ->
+                        load(
+                                server,
+                                clients,
+                                total,
+                                (to, n) -> request.send(to, "o" + round + "-" + n % requests)));
+    }
+
+    private static ClosedLoopLoad.LoadResult load(ApiServerEndpoint server, int count, int total, ConnectedClients.NumberedRequest request)
+            throws IOException, InterruptedException {
+        try (var clients = new ConnectedClients(server, count)) {
+            return clients.times(total, request);
+        }
+    }
+
+    private void compare(BenchmarkReport report, String what, int total, RoundWorkload work)
+            throws IOException, InterruptedException {
+        var turns =
+                AlternatingRounds.of(
+                        what,
+                        warmUp,
+                        rounds,
+                        (server, round) -> {
+                            double before = servers.get(server).cpuSeconds();
+                            var load = work.run(endpoints.get(server), round);
+                            double cpu = servers.get(server).cpuSeconds() - before;
+                            return new RoundMeasurement(load, cpu * 1e6 / total);
+                        });
+        ToDoubleFunction<RoundMeasurement> rate = each -> each.load().perSecond();
+        int decimals = total == LISTS ? 1 : 0;
+        report.row(
+                what,
+                MeasurementSample.of(turns.own(), rate).summary(decimals),
+                MeasurementSample.of(turns.other(), rate).summary(decimals),
+                turns.ratio(rate),
+                turns.ratio(each -> each.load().p99Millis()),
+                turns.ratio(RoundMeasurement::cpuMicros));
+    }
+}

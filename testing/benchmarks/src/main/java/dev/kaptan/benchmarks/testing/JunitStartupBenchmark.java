@@ -1,0 +1,123 @@
+package dev.kaptan.benchmarks.testing;
+
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.BenchmarkArguments;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.MeasurementSample;
+import dev.kaptan.benchmarks.process.Shell;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Test classes on {@code kaptan-junit}, in turn with the same on fabric8's mock. */
+public final class JunitStartupBenchmark implements Benchmark {
+    /** What services need and no test of a small project has. */
+    private static final Pattern FOREIGN =
+            Pattern.compile(
+                    "spring|logback|log4j|jetty|grpc|opentelemetry|docker|protobuf|dnsjava");
+
+    @Override
+    public String name() {
+        return "tests";
+    }
+
+    @Override
+    public String summary() {
+        return "test classes on kaptan-junit beside fabric8's mock, each round in a JVM of its own:"
+                + " --rounds=5 --classes=6";
+    }
+
+    @Override
+    public BenchmarkReport run(BenchmarkArguments arguments) throws IOException, InterruptedException {
+        int rounds = arguments.number("rounds", 5);
+        int classes = arguments.number("classes", 6);
+        if (classes < 2) {
+            throw new IllegalArgumentException("--classes must be 2 or more, is " + classes);
+        }
+        var own = new ArrayList<List<TestClassTimings>>();
+        var mock = new ArrayList<List<TestClassTimings>>();
+        for (int i = 0; i < rounds; i++) {
+            own.add(measure(KaptanJunitSample.class, classes));
+            mock.add(measure(Fabric8MockSample.class, classes));
+        }
+        var report =
+                BenchmarkReport.of("", "kaptan-junit", "fabric8's mock", "times")
+                        .compare(
+                                "first answer, first class, ms",
+                                own,
+                                mock,
+                                first(TestClassTimings::answer),
+                                0)
+                        .compare("the same, CPU ms", own, mock, first(TestClassTimings::answerCpu), 0)
+                        .compare(
+                                "first answer, further classes, ms",
+                                own,
+                                mock,
+                                later(TestClassTimings::answer),
+                                0)
+                        .compare("the same, CPU ms", own, mock, later(TestClassTimings::answerCpu), 0)
+                        .compare(
+                                "heap alive, last class, MB",
+                                own,
+                                mock,
+                                all -> all.getLast().heap(),
+                                0);
+        report.followedBy(
+                BenchmarkReport.of("a Deployment of three on kaptan-junit until ready", "ms", "CPU ms")
+                        .row(
+                                "first class",
+                                summary(own, first(TestClassTimings::ready)),
+                                summary(own, first(TestClassTimings::readyCpu)))
+                        .row(
+                                "further classes",
+                                summary(own, later(TestClassTimings::ready)),
+                                summary(own, later(TestClassTimings::readyCpu))));
+        return report;
+    }
+
+    private static ToDoubleFunction<List<TestClassTimings>> first(ToDoubleFunction<TestClassTimings> figure) {
+        return all -> figure.applyAsDouble(all.getFirst());
+    }
+
+    private static ToDoubleFunction<List<TestClassTimings>> later(ToDoubleFunction<TestClassTimings> figure) {
+        return all -> MeasurementSample.of(all.stream().skip(1).mapToDouble(figure).toArray()).median();
+    }
+
+    private static String summary(
+            List<List<TestClassTimings>> rounds, ToDoubleFunction<List<TestClassTimings>> figure) {
+        return MeasurementSample.of(rounds.stream().mapToDouble(figure).toArray()).summary(0);
+    }
+
+    private static List<TestClassTimings> measure(Class<?> tests, int classes)
+            throws IOException, InterruptedException {
+        var output =
+                Shell.run(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        classPath(),
+                        TestClassTimer.class.getName(),
+                        tests.getName(),
+                        Integer.toString(classes));
+        var figures =
+                output.lines()
+                        .filter(line -> line.startsWith(TestClassTimer.RESULT))
+                        .map(line -> line.substring(TestClassTimer.RESULT.length()))
+                        .map(TestClassTimings::parse)
+                        .toList();
+        System.err.println(tests.getSimpleName() + " " + figures);
+        return figures;
+    }
+
+    private static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !FOREIGN.matcher(Path.of(entry).getFileName().toString()).find())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+}

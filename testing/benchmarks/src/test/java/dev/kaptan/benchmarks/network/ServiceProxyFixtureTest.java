@@ -1,0 +1,63 @@
+package dev.kaptan.benchmarks.network;
+
+import dev.kaptan.network.proxy.HostAccess;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** What is measured is what a node's agent does: otherwise the figures say nothing. */
+@Timeout(120)
+class ServiceProxyFixtureTest {
+
+    private final BlockingQueue<String> scripts = new LinkedBlockingQueue<>();
+
+    private final HostAccess host =
+            new HostAccess() {
+                @Override
+                public String changeRules(String script) {
+                    scripts.add(script);
+                    return "";
+                }
+
+                @Override
+                public boolean run(List<String> command) {
+                    return true;
+                }
+
+                @Override
+                public void setSwitch(Path file, boolean on) {}
+            };
+
+    @Test
+    void writesTheRulesOfAllServicesAtOnceAndAChangedEndpointAlone() throws Exception {
+        var services = new SampleServices(300);
+        try (var api = FakeServiceApiServer.of(services);
+                var proxy = new ServiceProxyFixture(api.url(), host)) {
+            proxy.start();
+            var whole = scripts.take();
+            while (whole.startsWith("list ")) {
+                whole = scripts.take(); // what an earlier proxy has left
+            }
+            for (int i = 0; i < services.count(); i++) {
+                assertThat(whole)
+                        .contains(SampleServices.address(i) + " . tcp . 80 : ")
+                        .contains(SampleServices.endpoint(i, 0) + " . 8080")
+                        .contains(SampleServices.endpoint(i, 1) + " . 8080");
+            }
+
+            api.replaceEndpoint(7, SampleServices.spareEndpoint(0));
+            var change = scripts.take();
+            while (!change.contains(SampleServices.spareEndpoint(0))) {
+                change = scripts.take(); // a look whether the table is there
+            }
+            assertThat(change).hasSizeLessThan(1_000);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package dev.kaptan.benchmarks.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.stream.IntStream;
+
+class SchedulingWorkloadTest {
+
+    @Test
+    void countsThePodsThatMustBeApart() {
+        for (int apart : new int[] {0, 1, 3, 10}) {
+            var shape = new SchedulingWorkload(100, 98, 3, 0, apart);
+            assertThat(IntStream.range(0, 98).filter(shape::isApart).count())
+                    .isEqualTo(shape.podsApart());
+        }
+    }
+
+    /** They would wait for ever. */
+    @Test
+    void refusesMorePodsThatMustBeApartThanNodes() {
+        assertThatThrownBy(() -> new SchedulingWorkload(9, 98, 3, 0, 10)).hasMessageContaining("--apart=10");
+    }
+}

@@ -1,0 +1,219 @@
+package dev.kaptan.conformance;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Empty directories, parts of volumes, and several sources in one. */
+final class EmptyDirAndSubPathScenarios {
+
+    private static final String EMPTY = "[sig-storage] EmptyDir volumes ";
+    private static final String MEMORY = "medium: Memory";
+    private static final String USER = "securityContext: {runAsUser: 1001},";
+    private static final String SUBPATH =
+            "[sig-storage] Subpath Atomic writer volumes should support subpaths with ";
+
+    private EmptyDirAndSubPathScenarios() {}
+
+    static List<ConformanceScenario> scenarios() {
+        return Stream.concat(empty().stream(), others().stream()).toList();
+    }
+
+    /** On both media, for root and for another user. */
+    private static List<ConformanceScenario> empty() {
+        var all = new ArrayList<ConformanceScenario>();
+        all.add(
+                ConformanceScenario.of(
+                        EMPTY + "volume on default medium should have",
+                        cluster -> mode(cluster, "")));
+        all.add(
+                ConformanceScenario.of(EMPTY + "volume on tmpfs should have", cluster -> mode(cluster, MEMORY))
+                        .isolated());
+        for (String mode : List.of("644", "666", "777")) {
+            String words = EMPTY + "should support (%s,0" + mode + ",%s)";
+            all.add(
+                    ConformanceScenario.of(
+                            words.formatted("root", "default"),
+                            cluster -> file(cluster, "", "", mode)));
+            all.add(
+                    ConformanceScenario.of(
+                                    words.formatted("root", "tmpfs"),
+                                    cluster -> file(cluster, "", MEMORY, mode))
+                            .isolated());
+            all.add(
+                    ConformanceScenario.of(
+                                    words.formatted("non-root", "default"),
+                                    cluster -> file(cluster, USER, "", mode))
+                            .isolated());
+            all.add(
+                    ConformanceScenario.of(
+                                    words.formatted("non-root", "tmpfs"),
+                                    cluster -> file(cluster, USER, MEMORY, mode))
+                            .isolated());
+        }
+        return all;
+    }
+
+    private static List<ConformanceScenario> others() {
+        return List.of(
+                ConformanceScenario.of(EMPTY + "pod should support shared volumes", EmptyDirAndSubPathScenarios::shared),
+                ConformanceScenario.of(
+                        "EmptyDir wrapper volumes should not conflict", EmptyDirAndSubPathScenarios::together),
+                ConformanceScenario.of(
+                                "EmptyDir wrapper volumes should not cause race",
+                                EmptyDirAndSubPathScenarios::many)
+                        .isolated(),
+                ConformanceScenario.of("Projected combined should project all", EmptyDirAndSubPathScenarios::combined),
+                ConformanceScenario.of(
+                                SUBPATH + "configmap pod with mountPath of existing file",
+                                cluster ->
+                                        part(
+                                                cluster,
+                                                "configMap: {name: source}",
+                                                "/etc/resolv.conf"))
+                        .isolated(),
+                ConformanceScenario.of(
+                        SUBPATH + "configmap pod [Conformance]",
+                        cluster -> part(cluster, "configMap: {name: source}")),
+                ConformanceScenario.of(
+                        SUBPATH + "secret pod",
+                        cluster -> part(cluster, "secret: {secretName: source}")),
+                ConformanceScenario.of(
+                        SUBPATH + "projected pod",
+                        cluster ->
+                                part(
+                                        cluster,
+                                        "projected: {sources: [{configMap: {name: source}}]}")),
+                ConformanceScenario.of(
+                        SUBPATH + "downward pod",
+                        cluster ->
+                                part(
+                                        cluster,
+                                        "downwardAPI: {items: [{path: key, fieldRef: {fieldPath:"
+                                                + " 'metadata.labels[''app'']'}}]}")));
+    }
+
+    private static void mode(ClusterFixture cluster, String medium) throws InterruptedException {
+        shows(cluster, "", medium, "stat -c %a /test-volume", "777");
+    }
+
+    private static void file(ClusterFixture cluster, String user, String medium, String mode)
+            throws InterruptedException {
+        String command =
+                "echo content > /test-volume/f; chmod %s /test-volume/f; cat /test-volume/f; stat -c %%a /test-volume/f"
+                        .formatted(mode);
+        shows(cluster, user, medium, command, "content\n" + mode);
+    }
+
+    private static void shows(
+            ClusterFixture cluster, String user, String medium, String command, String expected)
+            throws InterruptedException {
+        boolean inMemory = !medium.isEmpty();
+        String output =
+                PodOutputs.of(
+                        cluster,
+                        "%s volumes: [{name: v, emptyDir: {%s}}],".formatted(user, medium),
+                        "volumeMounts: [{name: v, mountPath: /test-volume}],",
+                        command + (inMemory ? "; stat -f -c %T /test-volume" : ""));
+        Expect.same(expected + (inMemory ? "\ntmpfs" : ""), output.strip(), "the output");
+    }
+
+    private static void shared(ClusterFixture cluster) throws InterruptedException {
+        PodFixtures.create(
+                cluster,
+                "pod",
+                "pod",
+                """
+                {terminationGracePeriodSeconds: 0, volumes: [{name: v, emptyDir: {}}], containers: [
+                  {name: main, image: 'nginx:1.27', command: [sleep, '1000'],
+                   volumeMounts: [{name: v, mountPath: /data}]},
+                  {name: writer, image: 'nginx:1.27', command: [sh, -c, 'echo Hello > /other/f; sleep 1000'],
+                   volumeMounts: [{name: v, mountPath: /other}]}]}
+                """);
+        PodFixtures.awaitPhase(cluster, "pod", "Running");
+        ClusterFixture.await(
+                "the other container's file",
+                () -> PodFiles.read(cluster, "/data/f").strip().equals("Hello"));
+    }
+
+    private static void sources(ClusterFixture cluster) {
+        cluster.create(cluster.core("configmaps"), "{metadata: {name: source}, data: {key: pod}}");
+        cluster.create(
+                cluster.core("secrets"), "{metadata: {name: source}, stringData: {key: pod}}");
+    }
+
+    private static void together(ClusterFixture cluster) throws InterruptedException {
+        sources(cluster);
+        String output =
+                PodOutputs.of(
+                        cluster,
+                        "volumes: [{name: m, configMap: {name: source}}, {name: s, secret:"
+                                + " {secretName: source}}],",
+                        "volumeMounts: [{name: m, mountPath: /etc/map}, {name: s, mountPath:"
+                                + " /etc/secret}],",
+                        "cat /etc/map/key /etc/secret/key");
+        Expect.same("podpod", output.strip(), "the output");
+    }
+
+    /** Five Pods on one node mount fifty ConfigMaps each, all at once. */
+    private static void many(ClusterFixture cluster) throws InterruptedException {
+        var names = IntStream.range(0, 50).mapToObj(i -> "map-" + i).toList();
+        for (String name : names) {
+            cluster.create(
+                    cluster.core("configmaps"),
+                    "{metadata: {name: %1$s}, data: {key: %1$s}}".formatted(name));
+        }
+        String volumes =
+                names.stream()
+                        .map("{name: %1$s, configMap: {name: %1$s}}"::formatted)
+                        .collect(Collectors.joining(", "));
+        String mounts =
+                names.stream()
+                        .map("{name: %1$s, mountPath: /etc/maps/%1$s}"::formatted)
+                        .collect(Collectors.joining(", "));
+        cluster.create(
+                cluster.core("replicationcontrollers"),
+                """
+                {metadata: {name: many}, spec: {replicas: 5, selector: {app: many}, template: {
+                  metadata: {labels: {app: many}}, spec: {nodeName: '%s', terminationGracePeriodSeconds: 0,
+                    volumes: [%s], containers: [{name: main, image: 'nginx:1.27', volumeMounts: [%s]}]}}}}
+                """
+                        .formatted(ClusterNodes.open(cluster).first(), volumes, mounts));
+        PodFixtures.awaitRunning(cluster, "many", 5);
+    }
+
+    private static void combined(ClusterFixture cluster) throws InterruptedException {
+        sources(cluster);
+        String output =
+                PodOutputs.of(
+                        cluster,
+                        """
+                        volumes: [{name: v, projected: {sources: [
+                          {configMap: {name: source, items: [{key: key, path: map}]}},
+                          {secret: {name: source, items: [{key: key, path: secret}]}},
+                          {downwardAPI: {items: [{path: name, fieldRef: {fieldPath: metadata.name}}]}}]}}],
+                        """,
+                        "volumeMounts: [{name: v, mountPath: /all}],",
+                        "cat /all/map /all/secret /all/name");
+        Expect.same("podpodpod", output.strip(), "the output");
+    }
+
+    /** One file of the volume is mounted as a file. */
+    private static void part(ClusterFixture cluster, String source) throws InterruptedException {
+        part(cluster, source, "/mounted/file");
+    }
+
+    private static void part(ClusterFixture cluster, String source, String file)
+            throws InterruptedException {
+        sources(cluster);
+        String output =
+                PodOutputs.of(
+                        cluster,
+                        "volumes: [{name: v, %s}],".formatted(source),
+                        "volumeMounts: [{name: v, mountPath: %s, subPath: key}],".formatted(file),
+                        "cat " + file);
+        Expect.same("pod", output.strip(), "the output");
+    }
+}

@@ -1,0 +1,103 @@
+package dev.kaptan.conformance;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Pods of the test's namespace. */
+final class PodFixtures {
+
+    /** Runs until it is stopped. Clusters without a registry have this image, too. */
+    static final String SPEC =
+            "{terminationGracePeriodSeconds: 0, containers: [{name: main, image: 'nginx:1.27'}]}";
+
+    private PodFixtures() {}
+
+    /** The template of running Pods with the label {@code app}. */
+    static String template(String app) {
+        return "{metadata: {labels: {app: %s}}, spec: %s}".formatted(app, SPEC);
+    }
+
+    static String path(ClusterFixture cluster, String name) {
+        return cluster.core("pods/" + name);
+    }
+
+    /** A Pod with the label {@code app}. */
+    static JsonNode create(ClusterFixture cluster, String name, String app, String spec) {
+        return cluster.create(
+                cluster.core("pods"),
+                "{metadata: {name: %s, labels: {app: %s}}, spec: %s}".formatted(name, app, spec));
+    }
+
+    /** Gives the Pods of a workload another image, by its template. */
+    static void image(ClusterFixture cluster, String workload, String image) {
+        cluster.merge(
+                workload,
+                """
+                {"spec": {"template": {"spec": {"containers": [{"name": "main", "image": "%s"}]}}}}
+                """
+                        .formatted(image));
+    }
+
+    /** Those with the label {@code app} that are not being deleted. */
+    static List<JsonNode> living(ClusterFixture cluster, String app) {
+        return JsonTrees.items(
+                        cluster.get(cluster.core("pods") + "?labelSelector=app%3D" + app)
+                                .ok()
+                                .path("items"))
+                .stream()
+                .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
+                .toList();
+    }
+
+    /** Waits until so many of a label run, and no others live. */
+    static List<JsonNode> awaitRunning(ClusterFixture cluster, String app, int count)
+            throws InterruptedException {
+        ClusterFixture.await(
+                count + " running Pods",
+                () -> {
+                    var pods = living(cluster, app);
+                    return pods.size() == count && pods.stream().allMatch(PodFixtures::isReady);
+                });
+        return living(cluster, app);
+    }
+
+    static boolean isReady(JsonNode pod) {
+        return hasCondition(pod, "Ready", "True");
+    }
+
+    static boolean hasCondition(JsonNode object, String type, String status) {
+        return JsonTrees.items(object.at("/status/conditions")).stream()
+                .anyMatch(each ->
+                        each.path("type").asString().equals(type)
+                                && each.path("status").asString().equals(status));
+    }
+
+    static JsonNode awaitPhase(ClusterFixture cluster, String name, String phase)
+            throws InterruptedException {
+        return await(
+                cluster,
+                name,
+                "is " + phase,
+                pod -> pod.at("/status/phase").asString().equals(phase));
+    }
+
+    static JsonNode await(ClusterFixture cluster, String name, String what, Predicate<JsonNode> condition)
+            throws InterruptedException {
+        return cluster.await(path(cluster, name), "Pod " + name + " " + what, condition);
+    }
+
+    static void awaitGone(ClusterFixture cluster, String name) throws InterruptedException {
+        ClusterFixture.await(
+                "Pod " + name + " is gone", () -> cluster.get(path(cluster, name)).code() == 404);
+    }
+
+    static String uid(JsonNode object) {
+        return object.at("/metadata/uid").asString();
+    }
+
+    static String name(JsonNode object) {
+        return object.at("/metadata/name").asString();
+    }
+}

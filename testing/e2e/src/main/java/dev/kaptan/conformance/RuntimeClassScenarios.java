@@ -1,0 +1,90 @@
+package dev.kaptan.conformance;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.List;
+
+/** RuntimeClasses that Pods ask for, and taints that drive Pods away. */
+final class RuntimeClassScenarios {
+
+    private static final String CLASSES = "/apis/node.k8s.io/v1/runtimeclasses";
+
+    private RuntimeClassScenarios() {}
+
+    static List<ConformanceScenario> scenarios() {
+        return List.of(
+                ConformanceScenario.of(
+                        "reject a Pod requesting a non-existent RuntimeClass",
+                        cluster -> refuses(cluster, cluster.unique("none"))),
+                ConformanceScenario.of("reject a Pod requesting a deleted RuntimeClass", RuntimeClassScenarios::deleted),
+                ConformanceScenario.of(
+                        "schedule a Pod requesting a RuntimeClass without PodOverhead",
+                        cluster -> schedules(cluster, "")),
+                ConformanceScenario.of(
+                        "schedule a Pod requesting a RuntimeClass and initialize its Overhead",
+                        cluster ->
+                                schedules(
+                                        cluster,
+                                        ", overhead: {podFixed: {cpu: 10m, memory: 1Mi}}")));
+    }
+
+    private static ApiReply ask(ClusterFixture cluster, String runtimeClass) {
+        return cluster.send(
+                "POST",
+                cluster.core("pods"),
+                "application/yaml",
+                ClusterFixture.JSON,
+                "{metadata: {name: pod}, spec: {runtimeClassName: %s, %s}"
+                        .formatted(runtimeClass, PodFixtures.SPEC.substring(1)));
+    }
+
+    private static void refuses(ClusterFixture cluster, String runtimeClass) {
+        String message = ask(cluster, runtimeClass).refused(403);
+        Expect.that(message.contains(runtimeClass), "the name of the class", message);
+    }
+
+    private static void deleted(ClusterFixture cluster) throws InterruptedException {
+        String name = cluster.unique("deleted");
+        cluster.create(CLASSES, "{metadata: {name: %s}, handler: test}".formatted(name));
+        cluster.delete(CLASSES + "/" + name).ok();
+        ClusterFixture.await(
+                "the class is forgotten",
+                () -> cluster.get(CLASSES + "/" + name).code() == 404 && isRefused(cluster, name));
+        refuses(cluster, name);
+    }
+
+    /** Servers may answer from a cache for a moment. */
+    private static boolean isRefused(ClusterFixture cluster, String runtimeClass) {
+        return cluster.send(
+                                "POST",
+                                cluster.core("pods") + "?dryRun=All",
+                                "application/yaml",
+                                ClusterFixture.JSON,
+                                "{metadata: {name: pod}, spec: {runtimeClassName: %s, %s}"
+                                        .formatted(runtimeClass, PodFixtures.SPEC.substring(1)))
+                        .code()
+                == 403;
+    }
+
+    /** Whether it starts depends on the handlers of the container engine. */
+    private static void schedules(ClusterFixture cluster, String overhead) throws InterruptedException {
+        String name = cluster.unique("runtime");
+        cluster.create(
+                CLASSES, "{metadata: {name: %s}, handler: test%s}".formatted(name, overhead));
+        try {
+            ClusterFixture.await("the class is known", () -> ask(cluster, name).code() == 201);
+            JsonNode pod =
+                    PodFixtures.await(
+                            cluster,
+                            "pod",
+                            "is scheduled",
+                            found -> PodFixtures.hasCondition(found, "PodScheduled", "True"));
+            Expect.same(
+                    overhead.isEmpty() ? "" : "10m",
+                    pod.at("/spec/overhead/cpu").asString(""),
+                    "the overhead");
+        } finally {
+            cluster.delete(CLASSES + "/" + name);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package dev.kaptan.conformance;
+
+import java.util.List;
+
+/** Parts of volumes whose names come from environment variables. */
+final class SubPathExprScenarios {
+
+    private static final String PREFIX = "[sig-node] Variable Expansion should ";
+
+    private SubPathExprScenarios() {}
+
+    static List<ConformanceScenario> scenarios() {
+        return List.of(
+                ConformanceScenario.of(
+                                PREFIX
+                                        + "fail substituting values in a volume subpath with"
+                                        + " backticks",
+                                cluster -> refused(cluster, ".."))
+                        .isolated(),
+                ConformanceScenario.of(
+                                PREFIX
+                                        + "fail substituting values in a volume subpath with"
+                                        + " absolute",
+                                cluster -> refused(cluster, "/tmp"))
+                        .isolated(),
+                ConformanceScenario.of(PREFIX + "verify that a failing subpath", SubPathExprScenarios::repaired)
+                        .isolated(),
+                ConformanceScenario.of(PREFIX + "succeed in writing subpaths", SubPathExprScenarios::written).isolated());
+    }
+
+    /**
+     * @param source of the variable PART, which names the mounted part of the volume
+     */
+    private static void create(ClusterFixture cluster, String annotations, String source) {
+        cluster.create(
+                cluster.core("pods"),
+                """
+                {metadata: {name: pod, annotations: {%s}}, spec: {terminationGracePeriodSeconds: 0,
+                  volumes: [{name: work, emptyDir: {}}], containers: [{name: main, image: 'nginx:1.27',
+                    command: [sleep, '1000'], env: [{name: PART, %s}], volumeMounts: [
+                      {name: work, mountPath: /part, subPathExpr: '$(PART)/foo'},
+                      {name: work, mountPath: /whole}]}]}}
+                """
+                        .formatted(annotations, source));
+    }
+
+    private static void awaitRefusal(ClusterFixture cluster) throws InterruptedException {
+        PodFixtures.await(
+                cluster,
+                "pod",
+                "cannot be configured",
+                pod ->
+                        pod.at("/status/containerStatuses/0/state/waiting/reason")
+                                .asString("")
+                                .equals("CreateContainerConfigError"));
+    }
+
+    private static void refused(ClusterFixture cluster, String part) throws InterruptedException {
+        create(cluster, "", "value: '%s'".formatted(part));
+        awaitRefusal(cluster);
+    }
+
+    private static final String ANNOTATION =
+            "valueFrom: {fieldRef: {fieldPath: 'metadata.annotations[''part'']'}}";
+
+    private static void annotate(ClusterFixture cluster, String part) {
+        cluster.patch(
+                        PodFixtures.path(cluster, "pod"),
+                        "{\"metadata\": {\"annotations\": {\"part\": \"%s\"}}}".formatted(part))
+                .ok();
+    }
+
+    /** Without the annotation the path would begin with a slash. */
+    private static void repaired(ClusterFixture cluster) throws InterruptedException {
+        create(cluster, "", ANNOTATION);
+        awaitRefusal(cluster);
+        annotate(cluster, "mine");
+        PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
+    }
+
+    private static void written(ClusterFixture cluster) throws InterruptedException {
+        create(cluster, "part: mine", ANNOTATION);
+        PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
+        PodExec.run(cluster, "pod", "sh", "-c", "echo text > /whole/mine/foo/file");
+        Expect.same("text", PodFiles.read(cluster, "/part/file").strip(), "the file in the part");
+        annotate(cluster, "other");
+        PodFixtures.await(cluster, "pod", "is still ready", PodFixtures::isReady);
+        cluster.delete(PodFixtures.path(cluster, "pod")).ok();
+        PodFixtures.awaitGone(cluster, "pod");
+    }
+}

@@ -1,0 +1,120 @@
+package dev.kaptan.conformance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/** The admission webhooks of one test: a server that answers them, and their configurations. */
+final class WebhookFixture implements AutoCloseable {
+
+    static final String API = "/apis/admissionregistration.k8s.io/v1/";
+
+    /** Which configurations there are: {@code validating} or {@code mutating}. */
+    enum WebhookType {
+        VALIDATING,
+        MUTATING;
+
+        /** The path of the configurations. */
+        String path() {
+            return API + name().toLowerCase(Locale.ROOT) + "webhookconfigurations";
+        }
+    }
+
+    private final ClusterFixture cluster;
+    private final WebhookServer callbacks;
+    private final List<String> configurations = new ArrayList<>();
+
+    private WebhookFixture(ClusterFixture cluster, WebhookServer callbacks) {
+        this.cluster = cluster;
+        this.callbacks = callbacks;
+    }
+
+    static WebhookFixture of(ClusterFixture cluster) throws Exception {
+        return new WebhookFixture(cluster, WebhookServer.start(cluster));
+    }
+
+    /** Writes that webhooks are asked about; all in YAML's flow style. */
+    static String rule(String operations, String group, String resources) {
+        return "{operations: [%s], apiGroups: ['%s'], apiVersions: ['*'], resources: [%s]}"
+                .formatted(operations, group, resources);
+    }
+
+    static ObjectNode allow() {
+        return JsonTrees.object().put("allowed", true);
+    }
+
+    static ObjectNode deny(String reason) {
+        ObjectNode response = JsonTrees.object().put("allowed", false);
+        response.putObject("status").put("message", reason);
+        return response;
+    }
+
+    /**
+     * @param operations a JSON patch
+     */
+    static ObjectNode change(String operations) {
+        return allow().put("patchType", "JSONPatch")
+                .put("patch", Base64.getEncoder().encodeToString(operations.getBytes(UTF_8)));
+    }
+
+    /** Has the server answer what webhooks with this path are asked. */
+    WebhookFixture answer(String path, Function<JsonNode, ObjectNode> answer) {
+        callbacks.answer(path, answer);
+        return this;
+    }
+
+    /**
+     * A webhook about objects of the test's namespace, and those without a namespace.
+     *
+     * @param fields in YAML, beside those that each webhook has
+     */
+    String webhook(String path, String rule, String... fields) {
+        return of(path.substring(1), callbacks.client(path), rule, fields);
+    }
+
+    /** One whose certificate the API server cannot trust. */
+    String strange(String name, String rule) {
+        return of(name, callbacks.strange("/" + name), rule);
+    }
+
+    private String of(String name, String client, String rule, String... fields) {
+        String more = fields.length == 0 ? "" : ", " + String.join(", ", fields);
+        return """
+        {name: %s.example.com, clientConfig: %s, rules: [%s], sideEffects: None,
+         admissionReviewVersions: [v1], namespaceSelector: {matchLabels: {
+           kubernetes.io/metadata.name: %s}}%s}
+        """
+                .formatted(name, client, rule, cluster.namespace(), more);
+    }
+
+    /**
+     * Registers webhooks.
+     *
+     * @return the path of their configuration
+     */
+    String register(WebhookType type, String name, String... webhooks) {
+        String path = type.path() + "/" + cluster.unique(name);
+        configurations.add(path);
+        cluster.create(
+                type.path(),
+                "{metadata: {name: %s, labels: {conformance: %s}}, webhooks: [%s]}"
+                        .formatted(
+                                cluster.unique(name),
+                                cluster.namespace(),
+                                String.join(",", webhooks)));
+        return path;
+    }
+
+    @Override
+    public void close() {
+        configurations.forEach(cluster::delete);
+        callbacks.close();
+    }
+}

@@ -1,0 +1,38 @@
+package dev.kaptan.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+class ConformanceSuiteTest {
+
+    @Test
+    void everyTestHasItsOwnNameInThePublicList() {
+        var list = ConformanceList.areas().values().stream().flatMap(List::stream).toList();
+        assertThat(ConformanceSuite.sentences()).doesNotHaveDuplicates().isSubsetOf(list);
+    }
+
+    @Test
+    void theReportShowsWhatFailedAndHowMuchWasNotRun() {
+        var watches = ConformanceList.areas().getOrDefault("watch", List.of());
+        var results =
+                List.of(
+                        new ConformanceSuite.TestResult(watches.get(0), ""),
+                        new ConformanceSuite.TestResult(watches.get(1), "expected this, but saw that"));
+        assertThat(ConformanceReport.of(results))
+                .containsPattern("watch +1 passed +1 failed +3 not run")
+                .contains("FAILED " + watches.get(1), "expected this, but saw that")
+                .endsWith("1 passed, 1 failed\n");
+    }
+
+    @Test
+    void aRunIsGoodWhereSomethingRanAndNothingFailed() {
+        var passed = new ConformanceSuite.TestResult("one", "");
+        var failed = new ConformanceSuite.TestResult("other", "expected this, but saw that");
+        assertThat(ConformanceReport.isGood(List.of(passed))).isTrue();
+        assertThat(ConformanceReport.isGood(List.of(passed, failed))).isFalse();
+        assertThat(ConformanceReport.isGood(List.of())).isFalse();
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Runs members as local processes; kills, pauses and disconnects them. All links run through
- * proxies of this package, which needs no privileges.
- */
-@NullMarked
-package dev.kaptan.proof.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Records what clients and watchers observed, with times. Contains values only. */
-@NullMarked
-package dev.kaptan.proof.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * A reference model of etcd: a pure function from state and request to the next state and the
- * answer. It follows etcd's documented API guarantees.
- */
-@NullMarked
-package dev.kaptan.proof.model;
-
-import org.jspecify.annotations.NullMarked;

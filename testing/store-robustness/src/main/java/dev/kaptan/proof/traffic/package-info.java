@@ -1,5 +1,0 @@
-/** Seeded random clients and watchers that record their requests and observations. */
-@NullMarked
-package dev.kaptan.proof.traffic;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,25 @@
+package dev.kaptan.robustness.check;
+
+import dev.kaptan.robustness.history.RecordedCall;
+import dev.kaptan.robustness.model.ModelState;
+
+import java.util.List;
+
+/**
+ * The result of a check.
+ *
+ * @param after the state at the end, where the next history starts
+ * @param pending calls that have had no effect yet but still may
+ * @param recovered number of calls without an answer that did take effect
+ */
+public record CheckResult(List<Violation> violations, ModelState after, List<RecordedCall> pending, int recovered) {
+
+    public CheckResult {
+        violations = List.copyOf(violations);
+        pending = List.copyOf(pending);
+    }
+
+    public boolean isClean() {
+        return violations.isEmpty();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.kaptan.robustness.check;
+
+import dev.kaptan.robustness.history.CallOutcome;
+import dev.kaptan.robustness.history.OperationHistory;
+import dev.kaptan.robustness.history.RecordedCall;
+import dev.kaptan.robustness.model.ModelRequest;
+
+import java.util.stream.Stream;
+
+/** Bounds the compacted revision at a given time. */
+final class CompactionBounds {
+
+    private CompactionBounds() {}
+
+    /** Requests sent after {@code time} must not read below this revision. */
+    static long acknowledged(OperationHistory history, long time) {
+        return history.calls().stream()
+                .filter(call -> call.end() < time)
+                .filter(call -> call.outcome() instanceof CallOutcome.Succeeded)
+                .mapToLong(CompactionBounds::revision)
+                .reduce(history.before().compacted(), Math::max);
+    }
+
+    /** Requests answered by {@code time} may find everything below this revision compacted. */
+    static long possible(OperationHistory history, long time) {
+        return Stream.concat(history.pending().stream(), history.calls().stream())
+                .filter(call -> call.start() <= time)
+                .filter(call -> !(call.outcome() instanceof CallOutcome.Rejected))
+                .mapToLong(CompactionBounds::revision)
+                .reduce(history.before().compacted(), Math::max);
+    }
+
+    private static long revision(RecordedCall call) {
+        return call.request() instanceof ModelRequest.Compact(long revision) ? revision : 0;
+    }
+}

@@ -1,0 +1,111 @@
+package dev.kaptan.robustness.check;
+
+import dev.kaptan.robustness.history.CallOutcome;
+import dev.kaptan.robustness.history.OperationHistory;
+import dev.kaptan.robustness.history.RecordedCall;
+import dev.kaptan.robustness.model.ModelRequest;
+import dev.kaptan.robustness.model.ModelResponse;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Decides when a lease was certainly alive and when certainly expired. */
+final class LeaseLifetimes {
+
+    private final Map<Long, List<RecordedCall>> calls = new HashMap<>();
+    private final Map<Long, Long> granted = new HashMap<>();
+
+    LeaseLifetimes(OperationHistory history) {
+        granted.putAll(history.before().leases());
+        Stream.concat(history.pending().stream(), history.calls().stream()).forEach(this::index);
+    }
+
+    /** All possibly existing leases with their time to live in seconds. */
+    Map<Long, Long> granted() {
+        return granted;
+    }
+
+    /**
+     * Whether the lease may have expired by {@code time}, since no renewal is known for its time to
+     * live.
+     */
+    boolean mayHaveExpired(long lease, long time) {
+        return of(lease).stream()
+                .filter(call -> call.end() <= time)
+                .mapToLong(LeaseLifetimes::aliveUntil)
+                .allMatch(until -> until <= time);
+    }
+
+    /** Whether the lease certainly existed from {@code start} to {@code end}. */
+    boolean surelyAlive(long lease, long start, long end) {
+        boolean known = of(lease).stream().anyMatch(call -> isGrant(call) && call.end() < start);
+        boolean revoked =
+                of(lease).stream()
+                        .filter(call -> call.request() instanceof ModelRequest.LeaseRevoke)
+                        .filter(call -> !(call.outcome() instanceof CallOutcome.Rejected))
+                        .anyMatch(call -> call.start() <= end);
+        return known
+                && !revoked
+                && of(lease).stream()
+                        .filter(call -> call.end() < start)
+                        .anyMatch(call -> aliveUntil(call) > end);
+    }
+
+    /** The acknowledged revocation of the lease before {@code time}, if any. */
+    @Nullable RecordedCall revokedBefore(long lease, long time) {
+        return of(lease).stream()
+                .filter(call -> call.request() instanceof ModelRequest.LeaseRevoke)
+                .filter(call -> call.outcome() instanceof CallOutcome.Succeeded)
+                .filter(call -> call.end() < time)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void index(RecordedCall call) {
+        switch (call.request()) {
+            case ModelRequest.LeaseGrant(long id, long ttl) -> {
+                granted.put(id, ttl);
+                add(id, call);
+            }
+            case ModelRequest.LeaseRevoke(long id) -> add(id, call);
+            case ModelRequest.LeaseKeepAlive(long id) -> add(id, call);
+            case ModelRequest.Operation operation -> {}
+            case ModelRequest.Compact compact -> {}
+        }
+    }
+
+    private void add(long lease, RecordedCall call) {
+        calls.computeIfAbsent(lease, each -> new ArrayList<>()).add(call);
+    }
+
+    private List<RecordedCall> of(long lease) {
+        return calls.getOrDefault(lease, List.of());
+    }
+
+    private static boolean isGrant(RecordedCall call) {
+        return call.outcome() instanceof CallOutcome.Succeeded(var revision, ModelResponse.LeaseGranted done);
+    }
+
+    /**
+     * The renewal happened after the call began, so the lease lives at least one time to live from
+     * then.
+     */
+    private static long aliveUntil(RecordedCall call) {
+        if (call.outcome() instanceof CallOutcome.Succeeded(long revision, var answer)) {
+            return switch (answer) {
+                case ModelResponse.LeaseGranted(long id, long ttl) ->
+                        call.start() + TimeUnit.SECONDS.toNanos(ttl);
+                case ModelResponse.LeaseKeptAlive(long ttl) when ttl > 0 ->
+                        call.start() + TimeUnit.SECONDS.toNanos(ttl);
+                default -> Long.MIN_VALUE;
+            };
+        }
+        return Long.MIN_VALUE;
+    }
+}

@@ -1,0 +1,87 @@
+package dev.kaptan.robustness.check;
+
+import dev.kaptan.robustness.history.CallOutcome;
+import dev.kaptan.robustness.history.OperationHistory;
+import dev.kaptan.robustness.history.RecordedCall;
+import dev.kaptan.robustness.history.WatchDelivery;
+import dev.kaptan.robustness.history.WatchSession;
+import dev.kaptan.robustness.model.ModelEvent;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Merges the events of watches that cover all keys, and when each revision was first seen. */
+final class ObservedRevisions {
+
+    private final Map<Long, List<ModelEvent>> changes = new HashMap<>();
+    private final TreeMap<Long, Long> firstSeen = new TreeMap<>();
+
+    ObservedRevisions(OperationHistory history) {
+        history.watches().forEach(this::listen);
+        history.calls().forEach(this::listen);
+        spread();
+    }
+
+    /**
+     * The changes of a revision without previous values, which may be compacted; null if no watch
+     * saw it.
+     */
+    @Nullable List<ModelEvent> changes(long revision) {
+        return changes.get(revision);
+    }
+
+    /** The earliest time at which this or a later revision was observed. */
+    long seenBy(long revision) {
+        var seen = firstSeen.ceilingEntry(revision);
+        return seen == null ? Long.MAX_VALUE : seen.getValue();
+    }
+
+    static List<ModelEvent> withoutPrevious(List<ModelEvent> changes) {
+        return changes.stream().map(ModelEvent::withoutPrevious).toList();
+    }
+
+    private void listen(WatchSession watch) {
+        for (var delivery : watch.deliveries()) {
+            if (delivery instanceof WatchDelivery.Events(long at, var events)) {
+                events.forEach(event -> firstSeen.merge(event.revision(), at, Math::min));
+                if (watch.seesAll()) {
+                    remember(events);
+                }
+            }
+        }
+    }
+
+    private void listen(RecordedCall call) {
+        if (call.outcome() instanceof CallOutcome.Succeeded(long revision, var answer)) {
+            firstSeen.merge(revision, call.end(), Math::min);
+        }
+    }
+
+    /** Observing a revision implies that all earlier ones exist. */
+    private void spread() {
+        long earliest = Long.MAX_VALUE;
+        for (var seen : firstSeen.descendingMap().entrySet()) {
+            earliest = Math.min(earliest, seen.getValue());
+            seen.setValue(earliest);
+        }
+    }
+
+    /** If watches disagree, the longer list counts; the shorter one is reported as partial. */
+    private void remember(List<ModelEvent> events) {
+        var byRevision =
+                events.stream()
+                        .map(ModelEvent::withoutPrevious)
+                        .collect(
+                                Collectors.groupingBy(
+                                        ModelEvent::revision, Collectors.toCollection(ArrayList::new)));
+        byRevision.forEach((revision, seen) ->
+                changes.merge(
+                        revision, seen, (old, other) -> other.size() > old.size() ? other : old));
+    }
+}

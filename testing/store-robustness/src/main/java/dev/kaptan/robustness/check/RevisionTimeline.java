@@ -1,0 +1,44 @@
+package dev.kaptan.robustness.check;
+
+import dev.kaptan.robustness.history.RecordedCall;
+import dev.kaptan.robustness.model.ModelEvent;
+import dev.kaptan.robustness.model.ModelState;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The state at every revision of a history, and the changes of each revision.
+ *
+ * @param states by index; the first one precedes the history
+ * @param changes by the same index as the states
+ * @param recovered calls without an answer, by the revision they produced
+ */
+record RevisionTimeline(List<ModelState> states, List<List<ModelEvent>> changes, Map<Long, RecordedCall> recovered) {
+
+    RevisionTimeline {
+        states = List.copyOf(states);
+        changes = List.copyOf(changes);
+        recovered = Map.copyOf(recovered);
+    }
+
+    long first() {
+        return states.getFirst().revision();
+    }
+
+    long last() {
+        return states.getLast().revision();
+    }
+
+    boolean covers(long revision) {
+        return revision >= first() && revision <= last();
+    }
+
+    ModelState at(long revision) {
+        return states.get((int) (revision - first()));
+    }
+
+    List<ModelEvent> changes(long revision) {
+        return changes.get((int) (revision - first()));
+    }
+}

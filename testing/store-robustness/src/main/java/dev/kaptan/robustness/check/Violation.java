@@ -1,0 +1,40 @@
+package dev.kaptan.robustness.check;
+
+/** A violated guarantee with its evidence. */
+public record Violation(Kind kind, String text) {
+
+    /** The kind of violation. */
+    public enum Kind {
+        /** Two writes were acknowledged with the same revision. */
+        TWO_WRITERS,
+        /** A change has no request, or a request took effect twice. */
+        UNEXPLAINED_REVISION,
+        /** A revision exists without a change. */
+        MISSING_REVISION,
+        /** An answer contradicts the state at its revision. */
+        WRONG_ANSWER,
+        /** The reason of a refusal did not exist. */
+        WRONG_REFUSAL,
+        /** A call observed a state older than one known before it began. */
+        STALE,
+        /** A lease expired too early, or was used after its end. */
+        LEASE,
+        /** A watch delivered events out of order or twice. */
+        WATCH_ORDER,
+        /** A watch missed an event. */
+        WATCH_GAP,
+        /** A watch delivered a revision partially. */
+        WATCH_SPLIT,
+        /** A watch delivered a wrong event. */
+        WATCH_EVENT,
+        /** A progress notification preceded an event that it covers. */
+        WATCH_BOOKMARK,
+        /** The store cancelled a watch as compacted without a compaction. */
+        WATCH_CANCEL
+    }
+
+    @Override
+    public String toString() {
+        return kind + ": " + text;
+    }
+}

@@ -1,0 +1,94 @@
+package dev.kaptan.robustness.client;
+
+import dev.kaptan.etcd.api.WatchCreateRequest;
+import dev.kaptan.etcd.api.WatchGrpc;
+import dev.kaptan.etcd.api.WatchProgressRequest;
+import dev.kaptan.etcd.api.WatchRequest;
+import dev.kaptan.etcd.api.WatchResponse;
+import dev.kaptan.robustness.history.WatchDelivery;
+import dev.kaptan.robustness.history.WatchSession.EventFilter;
+import dev.kaptan.robustness.model.KeySpan;
+
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** One watch on its own stream. Messages get their timestamps on arrival. */
+public final class ClientWatchStream
+        implements ClientResponseObserver<WatchRequest, WatchResponse>, AutoCloseable {
+
+    private final BlockingQueue<WatchDelivery> deliveries = new LinkedBlockingQueue<>();
+    private final LongSupplier clock;
+    private final ClientCallStreamObserver<WatchRequest> requests;
+    private volatile boolean ended;
+
+    public ClientWatchStream(MemberClient client, LongSupplier clock, WatchOptions wanted) {
+        this.clock = clock;
+        requests =
+                (ClientCallStreamObserver<WatchRequest>)
+                        WatchGrpc.newStub(client.channel()).watch(this);
+        requests.onNext(WatchRequest.newBuilder().setCreateRequest(create(wanted)).build());
+    }
+
+    /** The next message, or null after the timeout; see {@link #hasEnded}. */
+    public @Nullable WatchDelivery poll(long millis) throws InterruptedException {
+        return deliveries.poll(millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Whether the stream has ended and all its messages were taken. */
+    public boolean hasEnded() {
+        return ended && deliveries.isEmpty();
+    }
+
+    public void requestProgress() {
+        var progress = WatchProgressRequest.getDefaultInstance();
+        requests.onNext(WatchRequest.newBuilder().setProgressRequest(progress).build());
+    }
+
+    @Override
+    public void close() {
+        requests.cancel("the watcher goes away", null);
+    }
+
+    private static WatchCreateRequest create(WatchOptions wanted) {
+        var message =
+                WatchCreateRequest.newBuilder()
+                        .setKey(RequestEncoder.bytes(wanted.span().key()))
+                        .setRangeEnd(RequestEncoder.bytes(wanted.span().end()))
+                        .setStartRevision(wanted.start())
+                        .setPrevKv(wanted.previous())
+                        .setProgressNotify(true);
+        return switch (wanted.filter()) {
+            case NONE -> message.build();
+            case NO_PUT -> message.addFilters(WatchCreateRequest.FilterType.NOPUT).build();
+            case NO_DELETE -> message.addFilters(WatchCreateRequest.FilterType.NODELETE).build();
+        };
+    }
+
+    @Override
+    public void beforeStart(ClientCallStreamObserver<WatchRequest> stream) {}
+
+    @Override
+    public void onNext(WatchResponse message) {
+        deliveries.add(ResponseDecoder.delivery(message, clock.getAsLong()));
+    }
+
+    @Override
+    public void onError(Throwable cause) {
+        ended = true;
+    }
+
+    @Override
+    public void onCompleted() {
+        ended = true;
+    }
+
+    /** The watched span and its first revision; 0 starts at the current one. */
+    public record WatchOptions(KeySpan span, long start, EventFilter filter, boolean previous) {}
+}

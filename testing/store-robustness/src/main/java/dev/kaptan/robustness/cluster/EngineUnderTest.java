@@ -1,0 +1,154 @@
+package dev.kaptan.robustness.cluster;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** A store whose members run as processes. */
+public interface EngineUnderTest {
+
+    /** The command line of a member. */
+    List<String> command(MemberLaunchSpec launch);
+
+    /** Whether the members replicate by themselves instead of through a database. */
+    default boolean elects() {
+        return true;
+    }
+
+    private static String members(MemberLaunchSpec launch) {
+        return launch.peers().stream()
+                .map(peer -> peer.name() + "=" + peer.url())
+                .collect(Collectors.joining(","));
+    }
+
+    private static String state(MemberLaunchSpec launch) {
+        return launch.joining() ? "existing" : "new";
+    }
+
+    /** A real etcd, as the control group. */
+    record EtcdEngine(Path binary) implements EngineUnderTest {
+
+        /** The directory used by {@code tools/install-test-tools}. */
+        public static final Path INSTALLED =
+                Path.of(
+                        Objects.requireNonNullElse(
+                                System.getenv("KAPTAN_ETCD_BIN"),
+                                "/usr/local/lib/kaptan-test/etcd-3.5"),
+                        "etcd");
+
+        public EtcdEngine {
+            if (!Files.isExecutable(binary)) {
+                throw new IllegalArgumentException(
+                        "there is no etcd at " + binary + "; name one with --etcd");
+            }
+        }
+
+        @Override
+        public List<String> command(MemberLaunchSpec launch) {
+            var client = "http://127.0.0.1:" + launch.clientPort();
+            return List.of(
+                    binary.toString(),
+                    "--name=" + launch.name(),
+                    "--data-dir=" + launch.directory().resolve(MemberLaunchSpec.DATA),
+                    "--listen-client-urls=" + client,
+                    "--advertise-client-urls=" + client,
+                    "--listen-peer-urls=http://127.0.0.1:" + launch.peerPort(),
+                    "--initial-advertise-peer-urls=" + own(launch).url(),
+                    "--initial-cluster=" + members(launch),
+                    "--initial-cluster-state=" + state(launch),
+                    "--snapshot-count=1000",
+                    "--logger=zap");
+        }
+
+        private static MemberLaunchSpec.Peer own(MemberLaunchSpec launch) {
+            return launch.peers().stream()
+                    .filter(peer -> peer.name().equals(launch.name()))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    /**
+     * Kaptan's state service. It uses its own Raft log unless the settings select another engine.
+     *
+     * @param settings additional properties, for example small log files for frequent snapshots
+     */
+    record KaptanEngine(String classPath, Map<String, String> settings) implements EngineUnderTest {
+
+        /** A name instead of a class reference: this module must not depend on the store's code. */
+        private static final String MAIN = "dev.kaptan.state.StateApplication";
+
+        public KaptanEngine {
+            settings = Map.copyOf(settings);
+        }
+
+        /** Instances on a new schema of an existing PostgreSQL database. */
+        public static KaptanEngine onPostgresql(
+                String classPath, String url, String username, String password) {
+            var settings = new HashMap<>(postgresql(username, password));
+            settings.put("postgresql.url", url);
+            return new KaptanEngine(classPath, settings);
+        }
+
+        /**
+         * Instances on a new schema of the cluster's own {@link PostgresContainer}.
+         */
+        public static KaptanEngine onDatabase(String classPath) {
+            return new KaptanEngine(classPath, postgresql(PostgresContainer.NAME, PostgresContainer.NAME));
+        }
+
+        private static Map<String, String> postgresql(String username, String password) {
+            var schema = "proof_" + System.currentTimeMillis();
+            return Map.of(
+                    "engine", "postgresql",
+                    "postgresql.username", username,
+                    "postgresql.password", password,
+                    "postgresql.schema", schema);
+        }
+
+        @Override
+        public boolean elects() {
+            return !settings.containsKey("engine");
+        }
+
+        @Override
+        public List<String> command(MemberLaunchSpec launch) {
+            var command =
+                    new ArrayList<>(
+                            List.of(
+                                    Path.of(System.getProperty("java.home"), "bin", "java")
+                                            .toString(),
+                                    "-Xmx512m",
+                                    "-XX:TieredStopAtLevel=1",
+                                    "-XX:+UseSerialGC",
+                                    "--enable-native-access=ALL-UNNAMED",
+                                    "--sun-misc-unsafe-memory-access=allow",
+                                    "-cp",
+                                    classPath,
+                                    MAIN,
+                                    "--server.port=0",
+                                    "--kaptan.state.name=" + launch.name(),
+                                    "--kaptan.state.listen=127.0.0.1:" + launch.clientPort(),
+                                    "--kaptan.state.data-dir="
+                                            + launch.directory().resolve(MemberLaunchSpec.DATA),
+                                    "--kaptan.state.history-retention=24h",
+                                    "--kaptan.state.segment-size=8MB",
+                                    "--kaptan.state.snapshot-every=1MB"));
+            if (launch.peers().size() > 1 && elects()) {
+                command.add("--kaptan.state.peer-listen=127.0.0.1:" + launch.peerPort());
+                command.add("--kaptan.state.initial-cluster=" + members(launch));
+                command.add("--kaptan.state.initial-cluster-state=" + state(launch));
+            }
+            if (launch.databasePort() != 0) {
+                command.add("--kaptan.state.postgresql.url=" + PostgresContainer.url(launch.databasePort()));
+            }
+            settings.forEach((name, value) -> command.add("--kaptan.state." + name + "=" + value));
+            return command;
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package dev.kaptan.robustness.history;
+
+import dev.kaptan.robustness.model.ModelState;
+
+import java.util.List;
+
+/**
+ * All observations between two moments without writes in flight.
+ *
+ * @param before the state at the first moment
+ * @param lastRevision the store's revision at the second moment
+ * @param pending earlier calls with unknown outcome that may have taken effect since
+ */
+public record OperationHistory(
+        ModelState before,
+        long lastRevision,
+        List<RecordedCall> pending,
+        List<RecordedCall> calls,
+        List<WatchSession> watches) {
+
+    public OperationHistory {
+        pending = List.copyOf(pending);
+        calls = List.copyOf(calls);
+        watches = List.copyOf(watches);
+    }
+}

@@ -1,0 +1,20 @@
+package dev.kaptan.robustness.model;
+
+/** A key with its value and metadata (kv.proto, {@code KeyValue}). Lease 0 means no lease. */
+public record ModelKeyValue(
+        String key, String value, long createRevision, long modRevision, long version, long lease) {
+
+    /** An absent key, whose fields compare as zeros. */
+    static ModelKeyValue absent(String key) {
+        return new ModelKeyValue(key, "", 0, 0, 0, 0);
+    }
+
+    boolean isAbsent() {
+        return version == 0;
+    }
+
+    /** The same without its value, as {@code keys_only} asks for. */
+    ModelKeyValue withoutValue() {
+        return new ModelKeyValue(key, "", createRevision, modRevision, version, lease);
+    }
+}

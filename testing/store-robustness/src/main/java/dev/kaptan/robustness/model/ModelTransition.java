@@ -1,0 +1,16 @@
+package dev.kaptan.robustness.model;
+
+import java.util.List;
+
+/** The effect of a request on a state. */
+public sealed interface ModelTransition {
+
+    /** The request succeeded; {@code next} is the same state when it changed nothing. */
+    record Applied(ModelState next, ModelResponse answer, List<ModelEvent> changes) implements ModelTransition {
+        public Applied {
+            changes = List.copyOf(changes);
+        }
+    }
+
+    record Rejected(RejectionReason reason) implements ModelTransition {}
+}

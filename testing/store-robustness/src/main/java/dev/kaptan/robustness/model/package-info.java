@@ -1,0 +1,8 @@
+/**
+ * A reference model of etcd: a pure function from state and request to the next state and the
+ * answer. It follows etcd's documented API guarantees.
+ */
+@NullMarked
+package dev.kaptan.robustness.model;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+package dev.kaptan.robustness.nemesis;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** The faults of one round. The same seed gives the same plan. */
+public record FaultPlan(List<PlannedFault> steps) {
+
+    private static final int AT_LEAST_MILLIS = 300;
+
+    public FaultPlan {
+        steps = List.copyOf(steps);
+    }
+
+    /**
+     * @param after time without faults before it
+     * @param target number of a member, or {@link PlannedFault#LEADER}
+     */
+    public record PlannedFault(Duration after, Fault fault, int target, Duration length) {
+        /** The leader at that time. */
+        public static final int LEADER = -1;
+    }
+
+    /** Plans consecutive faults for the given time. */
+    public static FaultPlan random(
+            SplittableRandom random, Set<Fault> faults, int members, Duration time) {
+        var choice = List.copyOf(new java.util.TreeSet<>(faults));
+        var steps = new ArrayList<PlannedFault>();
+        for (long left = time.toMillis(); left > 0 && !choice.isEmpty(); ) {
+            long after = AT_LEAST_MILLIS + random.nextLong(1_500);
+            long length = AT_LEAST_MILLIS + random.nextLong(4_000);
+            steps.add(
+                    new PlannedFault(
+                            Duration.ofMillis(after),
+                            choice.get(random.nextInt(choice.size())),
+                            random.nextBoolean() ? PlannedFault.LEADER : random.nextInt(members),
+                            Duration.ofMillis(length)));
+            left -= after + length;
+        }
+        return new FaultPlan(steps);
+    }
+}

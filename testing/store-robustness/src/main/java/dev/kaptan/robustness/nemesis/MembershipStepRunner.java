@@ -1,0 +1,61 @@
+package dev.kaptan.robustness.nemesis;
+
+import dev.kaptan.robustness.client.MaintenanceClient;
+import dev.kaptan.robustness.client.MemberClient;
+import dev.kaptan.robustness.cluster.ClusterMember;
+import dev.kaptan.robustness.cluster.ProcessCluster;
+
+import io.grpc.StatusRuntimeException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Changes the membership of one member through the others. It repeats each step until the member
+ * list shows it, since answers may be lost.
+ */
+final class MembershipStepRunner {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final long PAUSE_MILLIS = 300;
+
+    private final ClusterMember subject;
+    private final List<ClusterMember> others;
+
+    MembershipStepRunner(ProcessCluster cluster, ClusterMember subject) {
+        this.subject = subject;
+        this.others = cluster.members().stream().filter(member -> member != subject).toList();
+    }
+
+    /** A step that one of the other members carries out. */
+    interface MembershipStep {
+        boolean isDone(MaintenanceClient upkeep);
+    }
+
+    /**
+     * Tries the step at the other members in turn.
+     *
+     * @param what is done to the subject
+     * @return the last error, or null on success
+     */
+    @Nullable String until(String what, MembershipStep step) throws InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        var last = "";
+        for (int attempt = 0; System.nanoTime() < deadline; attempt++) {
+            var member = others.get(attempt % others.size());
+            try (var client = new MemberClient(member.port())) {
+                if (step.isDone(new MaintenanceClient(client))) {
+                    return null;
+                }
+            } catch (StatusRuntimeException e) {
+                last = member.name() + ": " + e.getStatus();
+            }
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        }
+        return "%s could not be %s within %s, last %s"
+                .formatted(subject.name(), what, PATIENCE, last);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.kaptan.robustness.run;
+
+import dev.kaptan.robustness.cluster.DirectoryTrees;
+import dev.kaptan.robustness.cluster.PostgresContainer;
+import dev.kaptan.robustness.cluster.ProcessCluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+
+/** {@code testing/store-robustness/run}: runs rounds until the time is over or a check fails. */
+public final class Main {
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
+
+    private Main() {}
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        RobustnessOptions options;
+        try {
+            options = RobustnessOptions.parse(arguments);
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage() + "\n" + RobustnessOptions.USAGE);
+            System.exit(2);
+            return;
+        }
+        System.exit(run(options) ? 0 : 1);
+    }
+
+    private static boolean run(RobustnessOptions options) throws IOException, InterruptedException {
+        var kept = options.directory();
+        var directory = kept == null ? Files.createTempDirectory("state-proof") : kept;
+        Files.createDirectories(directory);
+        say(options.toString());
+        var problems = prove(options, directory);
+        problems.forEach(Main::say);
+        if (problems.isEmpty() && kept == null) {
+            DirectoryTrees.delete(directory);
+        }
+        return problems.isEmpty();
+    }
+
+    private static List<String> prove(RobustnessOptions options, Path directory)
+            throws IOException, InterruptedException {
+        try (var database = options.ownDatabase() ? PostgresContainer.start(options.ports()) : null;
+                var cluster =
+                        new ProcessCluster(
+                                options.engine(),
+                                options.members(),
+                                directory,
+                                options.ports(),
+                                options.disks(),
+                                database)) {
+            var proof =
+                    new RobustnessRun(
+                            cluster,
+                            options.load(),
+                            options.faults(),
+                            options.seed(),
+                            directory,
+                            Main::say);
+            var problems = rounds(proof, System.nanoTime() + options.time().toNanos());
+            say(proof.totals().toString());
+            return problems;
+        }
+    }
+
+    private static List<String> rounds(RobustnessRun proof, long end)
+            throws IOException, InterruptedException {
+        var problems = List.<String>of();
+        while (problems.isEmpty() && System.nanoTime() < end) {
+            problems = proof.round();
+        }
+        return problems;
+    }
+
+    private static void say(String text) {
+        System.out.println(LocalTime.now().format(TIME) + " " + text);
+    }
+}

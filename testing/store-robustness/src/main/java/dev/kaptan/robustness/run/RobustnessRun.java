@@ -1,0 +1,93 @@
+package dev.kaptan.robustness.run;
+
+import dev.kaptan.robustness.cluster.ProcessCluster;
+import dev.kaptan.robustness.history.RecordedCall;
+import dev.kaptan.robustness.model.ModelState;
+import dev.kaptan.robustness.nemesis.Fault;
+import dev.kaptan.robustness.traffic.HistoryRecorder;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Runs rounds on one cluster. Each round starts from the verified state of the last. */
+public final class RobustnessRun {
+
+    /** After this many rounds a call without an answer can no longer take effect. */
+    private static final int ROUNDS_TO_COME_THROUGH = 2;
+
+    private final ProcessCluster cluster;
+    private final LoadProfile load;
+    private final Set<Fault> faults;
+    private final long seed;
+    private final Path directory;
+    private final Consumer<String> report;
+    private final long origin = System.nanoTime();
+    private final List<List<RecordedCall>> pending = new ArrayList<>();
+    private final RunTotals totals = new RunTotals();
+    private ModelState state = ModelState.fresh();
+    private int rounds;
+
+    /**
+     * @param directory receives the history of a round that fails
+     */
+    public RobustnessRun(
+            ProcessCluster cluster,
+            LoadProfile load,
+            Set<Fault> faults,
+            long seed,
+            Path directory,
+            Consumer<String> report) {
+        this.cluster = cluster;
+        this.load = load;
+        this.faults = Set.copyOf(faults);
+        this.seed = seed;
+        this.directory = directory;
+        this.report = report;
+    }
+
+    /**
+     * One round.
+     *
+     * @return the violations; empty for a clean round
+     */
+    public List<String> round() throws IOException, InterruptedException {
+        var name = "r" + rounds++;
+        var recorder = new HistoryRecorder(origin, state.revision());
+        var round = new RobustnessRound(cluster, load, recorder, name, seed + rounds);
+        var carried = pending.stream().flatMap(List::stream).toList();
+        var outcomes = round.run(state, carried, faults, text -> report.accept(name + " " + text));
+        double loadAverage = RunTotals.load();
+        report.accept("%s %s, load %.1f".formatted(name, outcomes.summary(), loadAverage));
+        totals.add(outcomes, loadAverage);
+        carryOn(outcomes);
+        if (outcomes.isClean()) {
+            return List.of();
+        }
+        var file = directory.resolve("history-" + name + ".txt");
+        outcomes.writeTo(file);
+        var problems = new ArrayList<String>();
+        outcomes.verdict().violations().forEach(each -> problems.add(each.toString()));
+        problems.addAll(outcomes.stuck());
+        problems.add("seed " + seed + ", round " + name + ", history in " + file);
+        return problems;
+    }
+
+    public RunTotals totals() {
+        return totals;
+    }
+
+    private void carryOn(RoundResult outcomes) {
+        state = outcomes.verdict().after();
+        var still = Set.copyOf(outcomes.verdict().pending());
+        pending.replaceAll(calls -> calls.stream().filter(still::contains).toList());
+        var earlier = Set.copyOf(outcomes.history().pending());
+        pending.add(still.stream().filter(call -> !earlier.contains(call)).toList());
+        if (pending.size() > ROUNDS_TO_COME_THROUGH) {
+            pending.removeFirst();
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.kaptan.robustness.traffic;
+
+import dev.kaptan.robustness.client.MemberClient;
+import dev.kaptan.robustness.history.CallOutcome;
+import dev.kaptan.robustness.history.RecordedCall;
+import dev.kaptan.robustness.history.WatchSession;
+import dev.kaptan.robustness.model.ModelRequest;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Records the history of a round. Clients stop when it is full. */
+public final class HistoryRecorder {
+
+    private static final int FULL = 50_000;
+
+    private final long origin;
+    private final ConcurrentLinkedQueue<RecordedCall> calls = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<WatchSession> watches = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger size = new AtomicInteger();
+    private final AtomicLong newestRevision;
+
+    /**
+     * @param origin of the clock that all rounds of a run share
+     */
+    public HistoryRecorder(long origin, long revision) {
+        this.origin = origin;
+        this.newestRevision = new AtomicLong(revision);
+    }
+
+    public long now() {
+        return System.nanoTime() - origin;
+    }
+
+    /** Sends the request and records the call. */
+    public CallOutcome call(
+            String name, String member, MemberClient client, ModelRequest request, Duration timeout) {
+        long start = now();
+        var outcome = client.call(request, timeout);
+        calls.add(new RecordedCall(name, member, request, start, now(), outcome));
+        size.incrementAndGet();
+        if (outcome instanceof CallOutcome.Succeeded(long revision, var answer)) {
+            saw(revision);
+        }
+        return outcome;
+    }
+
+    public void add(WatchSession watch) {
+        watches.add(watch);
+    }
+
+    void saw(long revision) {
+        newestRevision.accumulateAndGet(revision, Math::max);
+    }
+
+    /** The highest revision in any answer so far. */
+    public long newestRevision() {
+        return newestRevision.get();
+    }
+
+    boolean isFull() {
+        return size.get() >= FULL;
+    }
+
+    public List<RecordedCall> calls() {
+        return List.copyOf(calls);
+    }
+
+    public List<WatchSession> watches() {
+        return List.copyOf(watches);
+    }
+}

@@ -1,0 +1,154 @@
+package dev.kaptan.robustness.traffic;
+
+import dev.kaptan.robustness.client.ClientWatchStream;
+import dev.kaptan.robustness.client.MemberClient;
+import dev.kaptan.robustness.cluster.ClusterMember;
+import dev.kaptan.robustness.history.WatchDelivery;
+import dev.kaptan.robustness.history.WatchSession;
+import dev.kaptan.robustness.history.WatchSession.EventFilter;
+import dev.kaptan.robustness.model.KeySpan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Watches at one member after the other. It drops connections at random and resumes after the last
+ * revision that it received. It ends once it has received everything up to a given revision.
+ */
+public final class ResumingWatcher implements Runnable {
+
+    private static final long POLL_MILLIS = 200;
+
+    /** A stream that answers no progress request for this long counts as cut off. */
+    private static final long SILENCE = TimeUnit.SECONDS.toNanos(3);
+
+    private final String name;
+    private final WatchBehavior sight;
+    private final List<ClusterMember> members;
+    private final HistoryRecorder recorder;
+    private final SplittableRandom random;
+    private final KeySpan span;
+    private long next;
+    private int asked;
+    private volatile long goal = Long.MAX_VALUE;
+    private volatile boolean complete;
+    private volatile boolean abandoned;
+
+    /**
+     * @param members to watch at, in turn
+     * @param next first revision to watch from
+     */
+    public ResumingWatcher(
+            String name,
+            KeySpan span,
+            WatchBehavior sight,
+            List<ClusterMember> members,
+            long next,
+            HistoryRecorder recorder,
+            SplittableRandom random) {
+        this.name = name;
+        this.span = span;
+        this.sight = sight;
+        this.members = members;
+        this.next = next;
+        this.recorder = recorder;
+        this.random = random;
+    }
+
+    /** The watched span, and whether the watcher drops connections by itself. */
+    public record WatchBehavior(EventFilter filter, boolean previous, boolean restless) {}
+
+    public String name() {
+        return name;
+    }
+
+    /** Ends the watcher once it has received everything up to the revision. */
+    public void finishAt(long revision) {
+        goal = revision;
+    }
+
+    public boolean isComplete() {
+        return complete;
+    }
+
+    /** Ends the watcher immediately. */
+    public void abandon() {
+        abandoned = true;
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (!complete && !abandoned) {
+                watchOnce(members.get(asked));
+                asked = (asked + 1) % members.size();
+                Thread.sleep(100);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void watchOnce(ClusterMember member) throws InterruptedException {
+        long start = next;
+        var deliveries = new ArrayList<WatchDelivery>();
+        var wanted = new ClientWatchStream.WatchOptions(span, start, sight.filter(), sight.previous());
+        try (var client = new MemberClient(member.port());
+                var stream = new ClientWatchStream(client, recorder::now, wanted)) {
+            follow(stream, deliveries);
+        }
+        if (!deliveries.isEmpty()) {
+            recorder.add(
+                    new WatchSession(
+                            name,
+                            member.name(),
+                            span,
+                            start,
+                            sight.filter(),
+                            sight.previous(),
+                            complete ? goal : 0,
+                            deliveries));
+        }
+    }
+
+    private void follow(ClientWatchStream stream, List<WatchDelivery> deliveries) throws InterruptedException {
+        long heard = recorder.now();
+        long limit = sight.restless() ? 1 + random.nextInt(60) : Integer.MAX_VALUE;
+        while (!abandoned && !stream.hasEnded() && deliveries.size() < limit) {
+            var delivery = stream.poll(POLL_MILLIS);
+            if (delivery == null) {
+                if (recorder.now() - heard > SILENCE) {
+                    return;
+                }
+                stream.requestProgress();
+                continue;
+            }
+            heard = recorder.now();
+            deliveries.add(delivery);
+            if (advance(delivery)) {
+                return;
+            }
+        }
+    }
+
+    /** Whether the watch is over. */
+    private boolean advance(WatchDelivery delivery) {
+        switch (delivery) {
+            case WatchDelivery.Created created -> {}
+            case WatchDelivery.Events(long at, var changes) ->
+                    next = Math.max(next, changes.getLast().revision() + 1);
+            case WatchDelivery.Progress(long at, long revision) -> next = Math.max(next, revision + 1);
+            case WatchDelivery.Canceled(long at, long compacted, var reason) -> {
+                next = Math.max(next, compacted);
+                return true;
+            }
+        }
+        recorder.saw(next - 1);
+        // Only a progress notification proves completeness: more events of the same revision may
+        // follow.
+        complete = next > goal;
+        return complete;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.kaptan.robustness.traffic;
+
+import dev.kaptan.robustness.client.MemberClient;
+import dev.kaptan.robustness.cluster.ClusterMember;
+import dev.kaptan.robustness.history.CallOutcome;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+
+/**
+ * One client: sends a request, waits for the answer, pauses. Without an answer it turns to the next
+ * member.
+ */
+public final class TrafficClient implements Runnable {
+
+    /** Exceeds the time of an election, so that most calls survive one. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private static final Duration DOWN = Duration.ofMillis(150);
+
+    private final String name;
+    private final List<ClusterMember> members;
+    private final HistoryRecorder recorder;
+    private final RequestGenerator requests;
+    private final SplittableRandom random;
+    private final Duration pause;
+    private final BooleanSupplier stop;
+    private int asked;
+
+    public TrafficClient(
+            int number,
+            String valuePrefix,
+            List<ClusterMember> members,
+            HistoryRecorder recorder,
+            SplittableRandom random,
+            Duration pause,
+            BooleanSupplier stop) {
+        this.name = "client" + number;
+        this.members = members;
+        this.recorder = recorder;
+        this.random = random;
+        this.pause = pause;
+        this.stop = stop;
+        this.asked = number % members.size();
+        this.requests = new RequestGenerator(random.split(), valuePrefix, recorder.newestRevision());
+    }
+
+    @Override
+    public void run() {
+        while (!stop.getAsBoolean() && !recorder.isFull()) {
+            var member = members.get(asked);
+            try (var client = new MemberClient(member.port())) {
+                callUntilUnanswered(member, client);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+            asked = (asked + 1) % members.size();
+        }
+    }
+
+    private void callUntilUnanswered(ClusterMember member, MemberClient client)
+            throws InterruptedException {
+        while (!stop.getAsBoolean() && !recorder.isFull()) {
+            var outcome = recorder.call(name, member.name(), client, requests.next(), TIMEOUT);
+            requests.learn(outcome);
+            Thread.sleep(random.nextLong(2 * pause.toMillis() + 1));
+            if (outcome instanceof CallOutcome.Unknown) {
+                // A stopped member refuses at once. Without a pause its refusals would fill the
+                // history.
+                Thread.sleep(DOWN);
+                return;
+            }
+        }
+    }
+}

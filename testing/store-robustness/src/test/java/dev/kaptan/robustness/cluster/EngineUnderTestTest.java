@@ -1,0 +1,31 @@
+package dev.kaptan.robustness.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.List;
+
+class EngineUnderTestTest {
+
+    private static MemberLaunchSpec launch(int databasePort) {
+        return new MemberLaunchSpec("m1", Path.of("m1"), 1, 2, List.of(), false, databasePort);
+    }
+
+    @Test
+    void whatTheUserSaysOfADatabaseIsPassedOnAsItIs() {
+        var engine = EngineUnderTest.KaptanEngine.onPostgresql("jars", "jdbc:postgresql://PORT/a", "b", "PORT");
+
+        assertThat(engine.command(launch(0)))
+                .contains(
+                        "--kaptan.state.postgresql.url=jdbc:postgresql://PORT/a",
+                        "--kaptan.state.postgresql.password=PORT");
+    }
+
+    @Test
+    void theDatabaseOfTheRunIsReachedThroughThePortOfTheLaunch() {
+        assertThat(EngineUnderTest.KaptanEngine.onDatabase("jars").command(launch(5)))
+                .contains("--kaptan.state.postgresql.url=" + PostgresContainer.url(5));
+    }
+}
